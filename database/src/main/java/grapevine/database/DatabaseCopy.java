@@ -2,7 +2,6 @@ package grapevine.database;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -21,7 +20,14 @@ public final class DatabaseCopy {
    * @param target must not exist
    */
   static void make(Path database, List<LogTable.Stored> tail, Path target) {
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+    rewrite(database, target);
+    complete(target, tail);
+  }
+
+  /** Writes the rows of one commit into a new or empty file. */
+  static void rewrite(Path database, Path target) {
+    try (Connection connection =
+            SqliteConnection.newConfig().createConnection("jdbc:sqlite:" + database);
         PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
       vacuum.setString(1, target.toString());
       vacuum.executeUpdate();
@@ -29,7 +35,6 @@ public final class DatabaseCopy {
       throw new StorageFailedException(
           "cannot copy the database to " + target + ": " + e.getMessage(), e);
     }
-    complete(target, tail);
   }
 
   private static void complete(Path copy, List<LogTable.Stored> tail) {

@@ -21,6 +21,7 @@ record DatabaseFile(
     SqliteConnection writer,
     SqliteConnection reader,
     Writeback writeback,
+    PageGaps gaps,
     MemberId owner,
     boolean isNew)
     implements AutoCloseable {
@@ -40,13 +41,18 @@ record DatabaseFile(
     try {
       SnapshotInstall.finish(directory);
       syncWhatIsThere(path);
+      PageGaps gaps = new PageGaps(path);
       writer = SqliteConnection.openWriter(path);
+      writer.clearAfterCheckpoints(gaps);
       boolean isNew = Schema.isMissing(writer);
       MemberId owner = identity(writer, name, newIncarnation, schema);
       writer.commit();
+      if (isNew) {
+        gaps.markClean();
+      }
       reader = SqliteConnection.openReader(path);
       return opener.apply(
-          new DatabaseFile(path, lock, writer, reader, new Writeback(path), owner, isNew));
+          new DatabaseFile(path, lock, writer, reader, new Writeback(path), gaps, owner, isNew));
     } catch (RuntimeException e) {
       if (reader != null) {
         reader.close();
@@ -119,6 +125,7 @@ record DatabaseFile(
   public void close() {
     try (lock;
         writeback;
+        gaps;
         writer) {
       reader.close();
     }

@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.state.OrderingState;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.DurableState;
@@ -97,6 +98,9 @@ final class DiskWriter implements AutoCloseable {
     value.committed();
     level = value.level();
     Schema.requireKnown(level);
+    if (level < FeatureLevel.SEVENTH) {
+      file.gaps().distrustFoundLog();
+    }
     connection.commit(); // The lists of open work may be new.
     // A newer release may have added steps to a level that the cluster has already reached.
     while (schema.takeStep(connection, level)) {
@@ -354,6 +358,9 @@ final class DiskWriter implements AutoCloseable {
   public void close() {
     try {
       gather();
+      // SQLite's own last checkpoint would not clear the gaps.
+      connection.rollback();
+      connection.checkpointFrom(0);
     } catch (DiskFullException | StorageFailedException | DamagedRecordException e) {
       LOG.warn("the log's newest rows stay beside the database: {}", e.getMessage());
     } finally {

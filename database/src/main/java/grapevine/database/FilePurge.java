@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clears the database file and its write-ahead log of everything that was deleted (R29). SQLite's
- * {@code secure_delete} would not do: moving rows between pages leaves copies in their gaps, and
- * earlier releases have left free pages. So the file is written anew.
+ * Clears the database file and its write-ahead log of everything that was deleted (R29). If the
+ * file is {@linkplain PageGaps clean}, it is enough to empty the write-ahead log. Otherwise the
+ * file is rewritten, which also gives its free space back.
  *
  * <p>The work comes in steps, and the tables are written between them. Whoever has the writing
  * connection takes a step. Each change is a transaction, so a crash only loses progress.
@@ -22,6 +22,9 @@ final class FilePurge {
 
   /** For the commits that come meanwhile, and the index of the write-ahead log. */
   private static final long SPARE_BYTES = 16 << 20;
+
+  /** A clean file is rewritten only if one of so many pages is free. */
+  private static final int PAGES_PER_FREE_PAGE = 4;
 
   private static final Logger LOG = LoggerFactory.getLogger(FilePurge.class);
 
@@ -38,6 +41,7 @@ final class FilePurge {
   private final FactRequestHashes hashes;
   private final LongPredicate hasRoomFor;
   private Stage stage = Stage.LEFTOVERS;
+  private boolean isRewritten;
   private volatile boolean isInTheWay;
 
   /**
@@ -86,22 +90,48 @@ final class FilePurge {
     return switch (stage) {
       case LEFTOVERS -> {
         SnapshotInstall.deleteLeftovers(file.directory());
-        yield Stage.REQUEST_HASHES;
+        yield file.gaps().isClean() && !isWorthShrinking()
+            ? Stage.WRITE_AHEAD_LOG
+            : Stage.REQUEST_HASHES;
       }
       case REQUEST_HASHES -> hashes.clearSome() ? Stage.FILE : stage;
       case FILE -> rewrite() ? Stage.WRITE_AHEAD_LOG : stage;
-      case WRITE_AHEAD_LOG -> emptyWriteAheadLog() ? Stage.DONE : stage;
+      case WRITE_AHEAD_LOG -> {
+        if (!emptyWriteAheadLog()) {
+          yield stage;
+        }
+        // Cached pages still have their old gaps, which the next write would bring back.
+        connection.emptyCache();
+        yield isRewritten || file.gaps().isClean() ? Stage.DONE : Stage.REQUEST_HASHES;
+      }
       case DONE -> stage;
     };
   }
 
-  private boolean rewrite() {
-    long pages =
-        connection.number("PRAGMA page_count") - connection.number("PRAGMA freelist_count");
-    long bytes = pages * connection.number("PRAGMA page_size");
+  private boolean isWorthShrinking() {
+    long used = usedBytes();
+    long all = bytesOf("page_count");
+    return (all - used) * PAGES_PER_FREE_PAGE >= all && hasRoomFor.test(roomToRewrite(used));
+  }
+
+  private long usedBytes() {
+    return bytesOf("page_count") - bytesOf("freelist_count");
+  }
+
+  private long bytesOf(String pages) {
+    long bytes = connection.number("PRAGMA " + pages) * connection.number("PRAGMA page_size");
     connection.rollback();
-    // SQLite makes a copy, and writes that back through the write-ahead log.
-    long needed = 2 * bytes + bytes / 50 + SPARE_BYTES;
+    return bytes;
+  }
+
+  /** SQLite makes a copy, and writes that back through the write-ahead log. */
+  private static long roomToRewrite(long bytes) {
+    return 2 * bytes + bytes / 50 + SPARE_BYTES;
+  }
+
+  private boolean rewrite() {
+    long bytes = usedBytes();
+    long needed = roomToRewrite(bytes);
     if (!hasRoomFor.test(needed)) {
       throw new DiskFullException(
           "clearing erased data from %s needs %d MiB of free space for a while: free some, or enlarge the disk"
@@ -109,8 +139,9 @@ final class FilePurge {
           null);
     }
     long beganNanos = System.nanoTime();
-    boolean isRewritten = file.writeback().during(() -> connection.vacuum(() -> isInTheWay));
+    isRewritten = file.writeback().during(() -> connection.vacuum(() -> isInTheWay));
     if (isRewritten) {
+      file.gaps().markClean();
       long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
       LOG.info("the database is written anew: {} MiB in {} ms", bytes >> 20, tookMillis);
     }

@@ -10,10 +10,8 @@ import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -41,6 +39,7 @@ public final class NewCluster {
   private final int incomplete;
   private final Repeated repeated;
   private final long digest;
+  private boolean isClean;
 
   /** The erasures that the restore has done, and the orders that they have erased. */
   public record Repeated(int erasures, long orders) {}
@@ -69,13 +68,15 @@ public final class NewCluster {
   public static NewCluster prepare(Path backup, Path prepared, ErasureList erasures)
       throws IOException {
     DatabaseCopy.verify(backup);
-    copyDatabase(backup, prepared);
-    try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
-      NewCluster cluster = executeAll(connection, prepared, new ErasuresAgain(erasures));
-      if (cluster.repeated.erasures() > 0) {
-        purge(prepared, connection);
+    try (PageGaps gaps = new PageGaps(prepared)) {
+      copyDatabase(backup, prepared);
+      NewCluster cluster;
+      try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
+        cluster = executeAll(connection, prepared, new ErasuresAgain(erasures));
+        purge(prepared, connection, cluster.repeated.erasures() > 0);
+        connection.gather();
       }
-      connection.gather();
+      cluster.isClean = gaps.clearAll();
       return cluster;
     } catch (RuntimeException e) {
       DatabaseFile.delete(prepared);
@@ -140,6 +141,9 @@ public final class NewCluster {
     }
     DurableFiles.sync(unfinished);
     DurableFiles.move(unfinished, target);
+    if (isClean) {
+      new PageGaps(target).markClean();
+    }
   }
 
   /** Replaces what an interrupted restoration may have left there. */
@@ -148,31 +152,28 @@ public final class NewCluster {
     Files.copy(database, to);
   }
 
-  /** Leaves out the photos that follow the database. The copy is as private as the backup. */
+  /**
+   * Leaves out the photos that follow the database, and whatever lies in its unused space. The copy
+   * is as private as the backup.
+   */
   private static void copyDatabase(Path backup, Path to) throws IOException {
     DatabaseFile.delete(to);
     Set<PosixFilePermission> permissions = EnumSet.of(PosixFilePermission.OWNER_WRITE);
     permissions.addAll(Files.getPosixFilePermissions(backup));
     Files.createFile(to, PosixFilePermissions.asFileAttribute(permissions));
-    long bytes = DatabaseCopy.databaseBytes(backup);
-    try (FileChannel source = FileChannel.open(backup);
-        FileChannel target = FileChannel.open(to, StandardOpenOption.WRITE)) {
-      while (target.position() < bytes) {
-        if (source.transferTo(target.position(), bytes - target.position(), target) == 0) {
-          throw new IOException(backup + " ends early");
-        }
-      }
-    }
+    DatabaseCopy.rewrite(backup, to);
   }
 
   /** As {@link FilePurge} does for a running member. */
-  private static void purge(Path prepared, SqliteConnection connection) {
+  private static void purge(Path prepared, SqliteConnection connection, boolean hasErased) {
     FactRequestHashes hashes = new FactRequestHashes(prepared, connection);
     boolean isCleared = false;
     while (!isCleared) {
       isCleared = hashes.clearSome();
     }
-    connection.vacuum(() -> false);
+    if (hasErased) {
+      connection.vacuum(() -> false);
+    }
   }
 
   private static NewCluster executeAll(

@@ -235,12 +235,13 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   }
 
   /**
-   * Clears the database's files of everything that was erased or deleted before this call, and
-   * gives the space back (R29). Replaced databases are deleted. Any thread.
+   * Clears the database's files of everything that was erased or deleted before this call (R29).
+   * Replaced databases are deleted. Any thread.
    *
    * <p>The purge advances with the calls of {@link #commit}, which go on meanwhile. It waits until
    * the floor covers what is in the log now. The result fails with a {@link
-   * grapevine.protocol.DiskFullException} if there is no room for twice the database.
+   * grapevine.protocol.DiskFullException} if the file must be rewritten, and there is no room for
+   * twice the database.
    *
    * @param hasRoomFor whether so many bytes of the disk may be used for a while
    */
@@ -251,9 +252,17 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
         : writer.purge(hasRoomFor);
   }
 
-  /** Syncs what a purge is writing, from another thread. Returns the pause before the next call. */
-  public Duration writeBack() {
+  /**
+   * Syncs what a purge is writing. Call this often from another thread, until the purge has ended
+   * and this returns false.
+   */
+  public boolean syncPurge() {
     return file.writeback().look();
+  }
+
+  /** The purge job calls {@link #syncPurge} now. */
+  public Duration writeBack() {
+    return Duration.ofNanos(-1);
   }
 
   /** For a database that nobody else uses: keeps only these records of the log, and purges it. */

@@ -63,7 +63,7 @@ public final class RowScrub implements AutoCloseable {
       nextOfLists(rowsMax);
       return isInLog ? nextOfLog(rowsMax) : nextOfOperations(rowsMax);
     } finally {
-      release();
+      connection.emptyCache(); // Cached rows would not be read from the disk again.
     }
   }
 
@@ -75,7 +75,7 @@ public final class RowScrub implements AutoCloseable {
       }
       return isOfOperations(met) ? damagedOf(met.key()) : List.of();
     } finally {
-      release();
+      connection.emptyCache();
     }
   }
 
@@ -103,12 +103,6 @@ public final class RowScrub implements AutoCloseable {
   @Override
   public void close() {
     connection.close();
-  }
-
-  // Rows that stay in memory would not be read from the disk again.
-  private void release() {
-    connection.update("PRAGMA shrink_memory");
-    connection.rollback();
   }
 
   private void nextOfLists(int rowsMax) {

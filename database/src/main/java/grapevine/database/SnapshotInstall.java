@@ -157,6 +157,7 @@ public final class SnapshotInstall {
       Files.deleteIfExists(DatabaseFile.beside(current, "-shm"));
       // The new database has their records, but numbers its rows differently.
       LogTail.deleteBeside(current);
+      Files.deleteIfExists(directory.resolve(RowAgesFile.NAME));
       moveIfThere(current, aside);
       DurableFiles.move(complete, current);
       removeOldest(directory);

@@ -41,11 +41,11 @@ final class SqliteConnection implements AutoCloseable {
   private static final String UNSAFE_SYNCHRONOUS =
       System.getProperty("grapevine.unsafe.synchronous", "FULL");
 
-  /** The upper pages of the indexes of a million orders; the system caches the rest. */
+  /** Holds the pages that one write of large tables changes. It is emptied after each. */
   private static final int WRITER_CACHE_KIB = 16 << 10;
 
-  /** For the pages that are read most. Every commit of the tables empties this cache. */
-  private static final int READER_CACHE_KIB = 8 << 10;
+  /** The upper pages of the indexes. The system caches the rest, once for all connections. */
+  private static final int READER_CACHE_KIB = 1 << 10;
 
   /**
    * The write-ahead log is moved into the file when it has this many pages. A page that was written
@@ -66,6 +66,8 @@ final class SqliteConnection implements AutoCloseable {
   private final Connection connection;
   private final boolean isWriter;
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
+  // Null if the file is not in service, as a copy is.
+  private PageGaps gaps;
   private boolean isUsed;
   private volatile boolean isPretendedFull;
   private volatile StorageFailedException failure;
@@ -81,6 +83,13 @@ final class SqliteConnection implements AutoCloseable {
 
   private interface Command {
     boolean runOn(Statement statement) throws SQLException;
+  }
+
+  /** How many frames the write-ahead log has, and how many of them are in the file too. */
+  private record Checkpoint(boolean isBlocked, long frames, long moved) {
+    boolean isComplete() {
+      return !isBlocked && moved == frames;
+    }
   }
 
   private SqliteConnection(Path file, Connection connection, boolean isWriter) throws SQLException {
@@ -110,20 +119,19 @@ final class SqliteConnection implements AutoCloseable {
     return reader;
   }
 
-  /** For changing a copy, which stays a single file and keeps no trace of what is deleted. */
+  /** For changing a copy, which stays a single file. */
   static SqliteConnection openCopy(Path file) {
-    SQLiteConfig config = newConfig();
-    config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
-    return open(file, config, false);
+    return open(file, newConfig(), false);
   }
 
   static boolean isEveryCommitSynced() {
     return UNSAFE_SYNCHRONOUS.equals("FULL") || UNSAFE_SYNCHRONOUS.equals("EXTRA");
   }
 
-  private static SQLiteConfig newConfig() {
+  static SQLiteConfig newConfig() {
     SQLiteConfig config = new SQLiteConfig();
     config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
+    config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
     // Otherwise every INSERT is followed by a SELECT of its row id.
     config.setGetGeneratedKeys(false);
     return config;
@@ -138,6 +146,10 @@ final class SqliteConnection implements AutoCloseable {
     } catch (SQLException e) {
       throw new StorageFailedException("cannot open " + file + ": " + e.getMessage(), e);
     }
+  }
+
+  void clearAfterCheckpoints(PageGaps newGaps) {
+    gaps = newGaps;
   }
 
   /** Values may be Long, String, byte[] or null; returns how many rows changed. */
@@ -277,7 +289,7 @@ final class SqliteConnection implements AutoCloseable {
    */
   boolean emptyWriteAheadLog() {
     try {
-      return withoutTransaction(statement -> checkpoint(statement, "TRUNCATE"));
+      return withoutTransaction(statement -> restartLog("TRUNCATE"));
     } catch (SQLException e) {
       throw failed("wal_checkpoint", e);
     }
@@ -306,16 +318,29 @@ final class SqliteConnection implements AutoCloseable {
   boolean shortenWriteAheadLog(long bytes) {
     try {
       return withoutTransaction(
-          statement -> checkpoint(statement, "RESTART") && commitWithin(statement, bytes));
+          statement -> restartLog("RESTART") && commitWithin(statement, bytes));
     } catch (SQLException e) {
       throw failed("wal_checkpoint", e);
     }
   }
 
-  private static boolean checkpoint(Statement statement, String mode) throws SQLException {
-    try (ResultSet result = statement.executeQuery("PRAGMA wal_checkpoint(" + mode + ")")) {
-      return result.next() && result.getInt(1) == 0;
-    }
+  private boolean restartLog(String mode) {
+    return moveLog("FULL") && checkpoint(mode).isComplete();
+  }
+
+  /** Returns whether the file has all pages of the write-ahead log afterwards. */
+  private boolean moveLog(String mode) {
+    Checkpoint before = checkpoint("NOOP");
+    BooleanSupplier move = () -> checkpoint(mode).isComplete();
+    return before.isComplete()
+        || (gaps == null ? move.getAsBoolean() : gaps.clearAfter(move, before.frames));
+  }
+
+  private Checkpoint checkpoint(String mode) {
+    return first(
+            row -> new Checkpoint(row.getBoolean(1), row.getLong(2), row.getLong(3)),
+            "PRAGMA wal_checkpoint(" + mode + ")")
+        .orElseThrow();
   }
 
   /** The limit counts only at the first commit of a restarted log. This one changes nothing. */
@@ -392,15 +417,25 @@ final class SqliteConnection implements AutoCloseable {
    * a commit. If the disk is full, the write-ahead log stays until the next call.
    */
   void checkpointIfDue() {
+    checkpointFrom(CHECKPOINT_PAGES);
+  }
+
+  /** The same for a write-ahead log of at least so many pages. */
+  void checkpointFrom(long pages) {
     try {
-      long pages = first(row -> row.getLong(2), "PRAGMA wal_checkpoint(NOOP)").orElseThrow();
-      if (pages >= CHECKPOINT_PAGES) {
-        number("PRAGMA wal_checkpoint(PASSIVE)");
+      if (checkpoint("NOOP").frames >= pages) {
+        moveLog("PASSIVE");
       }
       rollback();
     } catch (DiskFullException e) {
       abandon();
     }
+  }
+
+  /** Frees the cached pages, and ends the transaction. Later reads go to the file. */
+  void emptyCache() {
+    update("PRAGMA shrink_memory");
+    rollback();
   }
 
   /** Throws while the disk is said to be full. Any thread. */

@@ -131,6 +131,7 @@ final class TableWriter {
       throw e;
     }
     connection.checkpointIfDue();
+    connection.emptyCache();
     return new Written(next, System.nanoTime() - beganNanos);
   }
 

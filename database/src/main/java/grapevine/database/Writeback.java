@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,9 +16,6 @@ import org.slf4j.LoggerFactory;
 final class Writeback implements AutoCloseable {
   /** While the system frees gigabytes at once, every commit on that disk waits for seconds too. */
   static final long FREED_BYTES_MAX = 16 << 20;
-
-  private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final Duration PAUSE_IDLE = Duration.ofMillis(250);
 
   private static final Logger LOG = LoggerFactory.getLogger(Writeback.class);
 
@@ -49,8 +45,8 @@ final class Writeback implements AutoCloseable {
     isWriting = isNow;
   }
 
-  /** Returns the pause before the next look. */
-  synchronized Duration look() {
+  /** Returns whether another look is needed. */
+  synchronized boolean look() {
     try {
       if (isWriting) {
         sync();
@@ -63,7 +59,7 @@ final class Writeback implements AutoCloseable {
       isWriting = false;
       letGoOfTemporaryFiles();
     }
-    return isBusy() ? PAUSE : PAUSE_IDLE;
+    return isBusy();
   }
 
   private boolean isBusy() {

@@ -142,11 +142,11 @@ class LogTailTest {
   }
 
   @Test
-  void a_stop_leaves_one_file() {
+  void a_stop_leaves_all_rows_in_one_file() {
     try (TailedDatabase tailed = open()) {
       tailed.place(7);
     }
-    assertThat(data()).isDirectoryNotContaining("glob:**/replica.db-*");
+    assertThat(data()).isDirectoryNotContaining("glob:**/replica.db-{tail*,wal,shm}");
     try (TailedDatabase tailed = open()) {
       assertThat(tailed.orders()).isEqualTo(7);
     }

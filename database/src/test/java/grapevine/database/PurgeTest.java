@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** R29: after a purge, no file holds a byte of what was erased. */
@@ -51,12 +53,17 @@ class PurgeTest {
   private int orders = 10_000;
 
   @ParameterizedTest
-  @ValueSource(ints = {RECENT_MAX, 2_048})
-  void a_search_of_every_byte_finds_a_name_before_the_purge_and_nothing_after(int recentMax) {
+  @CsvSource({"16, true", "2048, true", "16, false", "2048, false"})
+  void a_search_of_every_byte_finds_a_name_before_the_purge_and_nothing_after(
+      int recentMax, boolean isClean) {
     CallId name = Fact.callId(AccountFacts.nameKey(NameKind.ACCOUNT, "zyxwv"));
     try (ErasingDatabase mine = new ErasingDatabase(directory.resolve("it's"), ME, recentMax)) {
       mine.fill(600);
       mine.erase();
+      if (!isClean) {
+        loseStamp(mine.directory);
+      }
+      long rewrites = rewrites(mine);
       long digest = mine.database.value().digest();
       long bytes = mine.database.fileBytes() + mine.database.walBytes();
       assertThat(mine.filesWith(MARK))
@@ -70,7 +77,8 @@ class PurgeTest {
       assertThat(mine.filesWith(name.low())).as("the hash of the name").isEmpty();
       assertThat(mine.filesWith(KEPT_MARK)).containsExactly("replica.db");
       assertThat(mine.database.fileBytes() + mine.database.walBytes()).isLessThan(bytes);
-      assertThat(number(mine, "PRAGMA freelist_count")).isZero();
+      assertThat(rewrites(mine)).isEqualTo(rewrites + (isClean ? 0 : 1));
+      assertThat(number(mine, "PRAGMA freelist_count") == 0).isEqualTo(!isClean);
       assertThat(mine.database.value().digest()).isEqualTo(digest);
       mine.verify(directory.resolve("copy.db"));
     }
@@ -81,6 +89,10 @@ class PurgeTest {
     try (ErasingDatabase mine = open()) {
       mine.fill(100);
       mine.erase();
+    }
+    try (SqliteConnection earlier =
+        SqliteConnection.openWriter(data().resolve(DatabaseFile.NAME))) {
+      leaveFreePages(earlier);
     }
     Files.createDirectories(data().resolve("install"));
     List<String> leftovers =
@@ -98,6 +110,88 @@ class PurgeTest {
       mine.purge();
 
       assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void after_one_rewrite_later_purges_need_neither_a_rewrite_nor_room() {
+    long rewrites;
+    try (ErasingDatabase mine = open()) {
+      mine.fill(100);
+      loseStamp(data());
+      mine.purge();
+      rewrites = rewrites(mine);
+      place(mine, 2 * RECENT_MAX);
+    }
+    try (ErasingDatabase mine = open()) {
+      mine.erase();
+
+      mine.finish(mine.database.purge(bytes -> false));
+
+      assertThat(rewrites(mine)).isEqualTo(rewrites);
+      assertThat(mine.filesWith(MARK)).isEmpty();
+      // The pages in the writer's cache must not bring anything back.
+      place(mine, 2 * RECENT_MAX);
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_restored_database_needs_no_rewrite() throws IOException {
+    Path backup = directory.resolve("backup.db");
+    try (ErasingDatabase old = new ErasingDatabase(directory.resolve("old"), ME, RECENT_MAX)) {
+      old.fill(300);
+      old.database.copyTo(backup);
+    }
+    try (SqliteConnection earlier = SqliteConnection.openCopy(backup)) {
+      leaveFreePages(earlier);
+    }
+    NewCluster.prepare(backup, directory.resolve("prepared.db")).plant(data(), ME);
+    try (ErasingDatabase mine = open()) {
+      mine.erase();
+
+      mine.finish(mine.database.purge(bytes -> false));
+
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  /** Below level 7, an earlier release may have written the log that the crash has left. */
+  @ParameterizedTest
+  @CsvSource({"6, 1", "7, 0"})
+  void a_crash_costs_a_rewrite_only_below_level_7(int level, int rewritten) throws IOException {
+    Path killed = Files.createDirectory(directory.resolve("killed"));
+    try (ErasingDatabase mine = open()) {
+      mine.fill(100);
+      mine.force("rise again", new RaiseLevel(level));
+      mine.erase();
+      for (File file : data().toFile().listFiles(File::isFile)) {
+        Path copy = Files.copy(file.toPath(), killed.resolve(file.getName()));
+        Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file.toPath()));
+      }
+    }
+    try (ErasingDatabase mine = new ErasingDatabase(killed, ME, RECENT_MAX)) {
+      long rewrites = rewrites(mine);
+
+      mine.purge();
+
+      assertThat(rewrites(mine)).isEqualTo(rewrites + rewritten);
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_clean_file_with_many_free_pages_shrinks_if_there_is_room_for_that() {
+    try (ErasingDatabase mine = open()) {
+      mine.isFloorStuck = true;
+      mine.fill(200);
+      mine.discardAll();
+      mine.finish(mine.database.purge(bytes -> false));
+      long bytes = mine.database.fileBytes();
+
+      mine.purge();
+
+      assertThat(mine.database.fileBytes()).isLessThan(bytes * 3 / 4);
     }
   }
 
@@ -199,6 +293,7 @@ class PurgeTest {
   @Test
   void a_change_of_the_members_does_not_wait_for_a_purge() {
     try (ErasingDatabase mine = erased()) {
+      loseStamp(data());
       List<Long> rewrites = new ArrayList<>();
       mine.database.writeTablesOn(writes::add);
       CompletableFuture<Void> purge = mine.database.purge(rewrites::add);
@@ -273,6 +368,7 @@ class PurgeTest {
     try (ErasingDatabase mine = erased();
         SqliteConnection backup = SqliteConnection.openReader(data().resolve(DatabaseFile.NAME))) {
       List<Long> rewrites = new ArrayList<>();
+      loseStamp(data());
       backup.number("SELECT count(*) FROM operation");
       mine.database.writeTablesOn(writes::add);
       CompletableFuture<Void> purge = mine.database.purge(rewrites::add);
@@ -325,6 +421,7 @@ class PurgeTest {
   @Test
   void without_room_a_purge_says_how_much_it_needs_and_orders_go_on() {
     try (ErasingDatabase mine = erased()) {
+      loseStamp(data());
       assertThatThrownBy(() -> mine.finish(mine.database.purge(bytes -> false)))
           .cause()
           .isInstanceOf(DiskFullException.class)
@@ -454,6 +551,25 @@ class PurgeTest {
       mine.take(KEPT + ++orders, ErasingDatabase.order(KEPT, KEPT_MARK, orders));
       mine.commit();
     }
+  }
+
+  /** As if an earlier release had made the database. */
+  private static void loseStamp(Path data) {
+    assertThat(data.resolve("replica.db-clean").toFile().delete()).isTrue();
+  }
+
+  /** As an earlier release has, but too few to be worth a rewrite. */
+  private static void leaveFreePages(SqliteConnection connection) {
+    connection.number("PRAGMA secure_delete = false");
+    connection.update("INSERT INTO log VALUES (-1, ?, 0)", MARK.repeat(4_000));
+    connection.commit();
+    connection.update("DELETE FROM log WHERE id = -1");
+    connection.commit();
+  }
+
+  /** Each rewrite raises this number by one. */
+  private static long rewrites(ErasingDatabase mine) {
+    return number(mine, "PRAGMA schema_version");
   }
 
   private static long number(ErasingDatabase mine, String sql) {

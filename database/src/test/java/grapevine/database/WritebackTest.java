@@ -29,7 +29,7 @@ class WritebackTest {
       Schema.create(writer);
       writer.commit();
 
-      writeback.during(() -> writeback.look().isZero());
+      writeback.during(writeback::look);
 
       assertThat(Files.readString(Path.of("/proc/locks")))
           .containsPattern(
@@ -52,7 +52,7 @@ class WritebackTest {
       try (RandomAccessFile owner = new RandomAccessFile(copy.toFile(), "rw")) {
         Files.delete(copy);
         owner.setLength(3 * piece);
-        writeback.during(() -> writeback.look().isZero());
+        writeback.during(writeback::look);
         writeback.look();
         assertThat(owner.length()).isEqualTo(3 * piece);
       }

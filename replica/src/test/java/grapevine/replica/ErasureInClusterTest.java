@@ -203,6 +203,8 @@ class ErasureInClusterTest {
       awaitLevel(cluster, "rm1");
       force(cluster, "rm1", ORDER, MARKED.order(ORDER, GUEST, PersonalData.AT_MILLIS));
       assertThat(cluster.get("rm1", SnapshotEndpoint.PATH).statusCode()).isEqualTo(200);
+      // Only a rewrite needs room.
+      Files.delete(cluster.directory("rm1").resolve("replica.db-clean"));
       Path retired = Files.createDirectory(cluster.directory("rm1").resolve("retired-1"));
       ask(cluster, Scope.ofGuest(GUEST));
       awaitStage(cluster, Erasure.Stage.PURGING);

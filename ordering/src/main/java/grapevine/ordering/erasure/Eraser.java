@@ -42,7 +42,7 @@ public final class Eraser {
   private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
 
   private final MemberId me;
-  private final RowFinder finder = new RowFinder();
+  private final RowFinder finder;
   private final RetentionWatch retention;
   private ListCursor position = BEGINNING;
   private long seenTurn;
@@ -56,7 +56,12 @@ public final class Eraser {
   private long waitBeganMillis;
 
   public Eraser(MemberId me) {
+    this(me, new RowFinder());
+  }
+
+  public Eraser(MemberId me, RowFinder finder) {
     this.me = me;
+    this.finder = finder;
     this.retention = new RetentionWatch(me, finder);
   }
 
@@ -95,6 +100,11 @@ public final class Eraser {
             .filter(there::contains)
             .min(Comparator.comparingLong(member -> turns.by(member).purged()));
     return isDue && next.equals(Optional.of(me)) ? OptionalLong.of(wanted) : OptionalLong.empty();
+  }
+
+  /** Whether retention needs another look, although no erasure may be open. */
+  public boolean isSearching() {
+    return retention.isSearching();
   }
 
   /** This member's files hold nothing that was erased up to this turn. */

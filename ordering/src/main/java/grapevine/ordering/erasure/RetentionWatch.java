@@ -16,13 +16,20 @@ final class RetentionWatch {
   private final RowFinder finder;
   private long searchedAtMillis;
   private int searchedMonths;
+  private boolean isSearching;
 
   RetentionWatch(MemberId me, RowFinder finder) {
     this.me = me;
     this.finder = finder;
   }
 
+  /** Whether the last look has left rows unread. */
+  boolean isSearching() {
+    return isSearching;
+  }
+
   Optional<AskRetention> look(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+    isSearching = false;
     Integer months =
         state
             .fact(SettingsFact.KEY, SettingsFact.class)
@@ -39,6 +46,7 @@ final class RetentionWatch {
       return Optional.empty();
     }
     Remains due = finder.next(Retention.dueAt(nowMillis, months), state, nowMillis);
+    isSearching = !due.isNone();
     if (due.isNone()) {
       searchedMonths = months;
       searchedAtMillis = nowMillis;

@@ -23,12 +23,13 @@ import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -60,13 +61,41 @@ public final class RowFinder {
           SetSubscription.KIND,
           OperationKind.FACT);
 
-  /** By the number of the block. Blocks without personal data of orders are left out. */
-  private final NavigableMap<Long, Long> oldestMillis = new TreeMap<>();
+  /**
+   * What a finder has learned. It stays true for the same database, because no change makes a row
+   * older.
+   *
+   * @param sequence of the last row that it covers
+   * @param oldestMillis by the number of the block. Blocks without personal data of orders are left
+   *     out
+   */
+  public record Ages(long sequence, SortedMap<Long, Long> oldestMillis) {
+    public static final Ages NONE = new Ages(0, Collections.emptySortedMap());
+  }
+
+  private final SortedMap<Long, Long> oldestMillis = new TreeMap<>();
 
   /** When the last orders were due, by the key of their events. It saves most look-ups. */
   private final Map<Long, Long> dueMillis = LastUsed.map(ORDERS_REMEMBERED);
 
   private long knownSequence;
+  private boolean hasRead;
+
+  /** Empty if no block was read since the last call. */
+  public Optional<Ages> takeNewAges() {
+    if (!hasRead) {
+      return Optional.empty();
+    }
+    hasRead = false;
+    return Optional.of(new Ages(knownSequence, new TreeMap<>(oldestMillis)));
+  }
+
+  /** Continues where an earlier finder of this database has stopped. Call this first. */
+  public void resume(Ages ages) {
+    // A damaged disk can lose the last commit, whose rows may then come in another sequence.
+    knownSequence = Math.max(0, ages.sequence() - BLOCK);
+    oldestMillis.putAll(ages.oldestMillis());
+  }
 
   /** If the result has no rows and is not {@link Remains#isNone}, ask again. */
   public Remains next(Scope scope, CommittedState state, long nowMillis)
@@ -90,6 +119,7 @@ public final class RowFinder {
       }
       // Rows that this step takes still count, because the step can be lost.
       block.setValue(search.read(block.getKey()));
+      hasRead = true;
       if (block.getValue() == NEVER) {
         blocks.remove();
       }

@@ -241,6 +241,29 @@ class RetentionTest {
     }
   }
 
+  @Test
+  void a_search_after_a_restart_reads_only_what_is_new_or_due() throws Exception {
+    members.finished("Ann", "g-ann", OLD);
+    for (int i = 0; i < RowFinder.BLOCK * RowFinder.BLOCKS_MAX; i++) {
+      members.finished("Bob" + i, "g-bob" + i, LAST_YEAR);
+    }
+    RowFinder first = new RowFinder();
+    Scope none = Scope.before(OLD - DAY);
+    int calls = 1;
+    while (!first.next(none, members.committed(), members.nowMillis).isNone()) {
+      calls++;
+    }
+    assertThat(calls).isGreaterThan(1);
+    RowFinder second = new RowFinder();
+    second.resume(first.takeNewAges().orElseThrow());
+    assertThat(first.takeNewAges()).isEmpty();
+    members.finished("Cy", "g-cy", OLD);
+
+    Remains remains = second.next(Scope.before(OLD + 1), members.committed(), members.nowMillis);
+
+    assertThat(remains.toStep("e", 1).orElseThrow().rows()).hasSize(2);
+  }
+
   private void old(int orders) {
     for (int i = 0; i < orders; i++) {
       members.finished("Ann" + i, "g-" + i, OLD);

@@ -1,11 +1,18 @@
 package grapevine.replica.erasure;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
+import grapevine.database.RowAgesFile;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.erasure.Eraser;
+import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.RowFinder;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
@@ -19,7 +26,10 @@ import java.util.function.Supplier;
 
 /** The job that owns this replica manager's {@link Eraser}, and does what it asks for. */
 public final class ErasureJob {
-  private static final Duration PAUSE_IDLE = Duration.ofMillis(500);
+  /** Commits wake the job. It looks by itself only for the time of day, and for missed changes. */
+  private static final Duration PAUSE_IDLE = Duration.ofSeconds(5);
+
+  private static final Duration PAUSE_SEARCHING = Duration.ofMillis(500);
   private static final Duration PAUSE_WAITING = Duration.ofMillis(100);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
@@ -32,6 +42,7 @@ public final class ErasureJob {
   /** With more rows in memory, the tables fall behind the steps. At twice as many, calls wait. */
   private static final int UNWRITTEN_MAX = 4_096;
 
+  private final MemberId me;
   private final Supplier<List<MemberId>> there;
   private final OwnUpdates updates;
   private final CommittedStates states;
@@ -40,7 +51,13 @@ public final class ErasureJob {
   private final ErasureListFile list;
   private final ErasureMetrics metrics;
   private final HostClock clock;
+  private final RowFinder finder = new RowFinder();
   private final Eraser eraser;
+  private final RowAgesFile agesFile;
+  private int level;
+  private boolean isIdle;
+  // While the job works, its own steps must not end its pauses.
+  private volatile boolean isWakeable;
   private long endTurn;
   private long endIndex;
 
@@ -58,6 +75,7 @@ public final class ErasureJob {
       ErasureListFile list,
       ErasureMetrics metrics,
       HostClock clock) {
+    this.me = me;
     this.there = there;
     this.updates = new OwnUpdates(queue);
     this.states = states;
@@ -66,20 +84,40 @@ public final class ErasureJob {
     this.list = list;
     this.metrics = metrics;
     this.clock = clock;
-    this.eraser = new Eraser(me);
+    this.eraser = new Eraser(me, finder);
+    this.agesFile = new RowAgesFile(list.directory(), me);
+    finder.resume(agesFile.read());
   }
 
   public void start(Scheduler scheduler, Wakeups wakeups) {
-    scheduler.pace("erasure", Duration.ZERO, this::look);
+    purge.start(scheduler);
+    Runnable wake = scheduler.pace("erasure", Duration.ZERO, this::look);
+    for (long key : List.of(Subjects.of(Erasure.ALL), Fact.callId(SettingsFact.KEY).high())) {
+      wakeups.on(
+          key,
+          () -> {
+            if (isWakeable) {
+              wake.run();
+            }
+          });
+    }
   }
 
   /** Makes one look, and waits until its step is decided. Returns the pause before the next. */
-  public Duration look() throws InterruptedException {
+  private Duration look() throws InterruptedException {
     long beganNanos = clock.nanos();
     eraser.purged(purge.done());
+    // Set before the state is read, so that no later commit is missed.
+    isWakeable = true;
     Optional<Update> step = states.newest(this::read);
+    if (isIdle && step.isEmpty()) {
+      saveAges();
+      return PAUSE_IDLE;
+    }
+    isWakeable = false;
     boolean isDecided = step.isPresent() && updates.force(step.get()).isPresent();
-    Duration least = isDecided ? Duration.ZERO : metrics.isAnyOpen() ? PAUSE_WAITING : PAUSE_IDLE;
+    Duration least =
+        isDecided ? Duration.ZERO : metrics.isAnyOpen() ? PAUSE_WAITING : PAUSE_SEARCHING;
     int pauses = isDecided && unwritten.getAsInt() <= UNWRITTEN_MAX ? PAUSES_AFTER_STEP : PAUSES;
     long pauseNanos = Math.max(least.toNanos(), pauses * (clock.nanos() - beganNanos));
     return Duration.ofNanos(Math.min(pauseNanos, PAUSE_MAX.toNanos()));
@@ -93,7 +131,19 @@ public final class ErasureJob {
       eraser.toPurge(state, heard).ifPresent(turn -> purge.want(turn, endIndex));
     }
     // R30: a member confirms no erasure that its list lacks.
-    return list.keep(state) ? eraser.look(state, heard, clock.millis()) : Optional.empty();
+    boolean isListed = list.keep(state);
+    Optional<Update> step = isListed ? eraser.look(state, heard, clock.millis()) : Optional.empty();
+    level = state.level();
+    boolean mayAct = isListed && level >= FeatureLevel.SIXTH && heard.contains(me);
+    isIdle = mayAct && !metrics.isAnyOpen() && !eraser.isSearching();
+    return step;
+  }
+
+  /** An earlier release would not delete the file when it replaces the database. */
+  private void saveAges() {
+    if (level >= FeatureLevel.SEVENTH) {
+      finder.takeNewAges().ifPresent(agesFile::write);
+    }
   }
 
   /**

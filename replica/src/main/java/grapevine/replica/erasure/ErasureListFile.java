@@ -63,6 +63,10 @@ public final class ErasureListFile {
     return isWritten || state.level() < FeatureLevel.SIXTH || write();
   }
 
+  Path directory() {
+    return file.toAbsolutePath().getParent();
+  }
+
   /** Empty before the first {@link #keep}. Any thread. */
   public Optional<byte[]> text() {
     return Optional.ofNullable(text);

@@ -1,6 +1,7 @@
 package grapevine.replica.erasure;
 
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.database.DiskRoom;
 import grapevine.database.ReplicaDatabase;
 import grapevine.replica.forced.ForcedHost;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * that a crash has interrupted is not confirmed, and the next start repeats it.
  */
 public final class PurgeJob {
-  private static final Duration PAUSE_IDLE = Duration.ofMillis(250);
+  private static final Duration PAUSE_IDLE = Duration.ofDays(1);
   private static final Duration PAUSE_WAITING = Duration.ofMillis(50);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
 
@@ -51,6 +51,9 @@ public final class PurgeJob {
 
   private volatile Due wanted = new Due(0, 0);
   private volatile long done;
+  private volatile Runnable wake;
+  // Otherwise the job is working, or in a pause that a new erasure must not end.
+  private volatile boolean isIdle;
   // Null between purges.
   private Due begun;
   private long saidNanos;
@@ -70,6 +73,15 @@ public final class PurgeJob {
     this.clock = clock;
   }
 
+  void start(Scheduler scheduler) {
+    wake = scheduler.pace("purge", Duration.ZERO, this::purgeIfWanted);
+  }
+
+  /** The erasure job starts this job now. */
+  public Duration look() {
+    return Scheduler.PacedJob.END;
+  }
+
   /**
    * From the erasure job's thread.
    *
@@ -78,6 +90,9 @@ public final class PurgeJob {
   void want(long turn, long forcedIndex) {
     if (turn > wanted.turn()) {
       wanted = new Due(turn, forcedIndex);
+      if (isIdle) {
+        wake.run();
+      }
     }
   }
 
@@ -87,10 +102,12 @@ public final class PurgeJob {
   }
 
   /** Goes on with the purge that is wanted, if there is one. Returns the pause before the next. */
-  public Duration look() throws InterruptedException {
+  private Duration purgeIfWanted() throws InterruptedException {
+    isIdle = true;
     if (begun == null && wanted.turn() <= done) {
       return PAUSE_IDLE;
     }
+    isIdle = false;
     long beganNanos = clock.nanos();
     if (begun == null) {
       begun = wanted;
@@ -134,17 +151,18 @@ public final class PurgeJob {
                 + " that are away");
   }
 
+  /** This thread has nothing else to do meanwhile, so it syncs what the purge writes. */
   private void purgeDatabase() throws InterruptedException, ExecutionException {
     Future<Void> purged = database.purge(space::canSpare);
-    while (true) {
-      try {
-        purged.get(WAIT_SAID_NANOS, TimeUnit.NANOSECONDS);
-        return;
-      } catch (TimeoutException e) {
-        sayWait(
-            "the database is written anew, which takes minutes for some gigabytes. It begins when every member has the records of this one");
-      }
+    boolean isWriting = true;
+    while (isWriting || !purged.isDone()) {
+      TimeUnit.NANOSECONDS.sleep(PAUSE_WAITING.toNanos());
+      isWriting = database.syncPurge();
+      sayWait(
+          "the database is purged when every member has the records of this one. If it must be"
+              + " rewritten, that takes minutes for some gigabytes");
     }
+    purged.get();
   }
 
   private void sayWait(String reason) {

@@ -42,7 +42,7 @@ public record ReplicaConfiguration(
   public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,31}");
 
   public static final int DISK_RESERVE_MEBIBYTES = 16;
-  public static final int SCRUB_ROWS_PER_SECOND = 200;
+  public static final int SCRUB_ROWS_PER_SECOND = 50;
 
   /**
    * How it takes part in the cluster.

@@ -24,11 +24,13 @@ import org.slf4j.LoggerFactory;
  * that a query has found is handled first.
  */
 public final class Scrubber {
-  public static final Duration PAUSE = Duration.ofMillis(250);
-  private static final int PERIODS_A_SECOND = 4;
+  public static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** The pause after the last row. Without it, a small database would be read twice a second. */
-  private static final int REST_PERIODS = 3 * PERIODS_A_SECOND;
+  /**
+   * After the last row, the scrubber rests for as long as so many rows would take. Otherwise a
+   * small database would be read all the time.
+   */
+  private static final int REST_ROWS = 15_000;
 
   private static final int MET_MAX = 64;
   private static final int KNOWN_MAX = 4_096;
@@ -66,7 +68,7 @@ public final class Scrubber {
     this.scrub = scrub;
     this.peers = peers;
     this.metrics = metrics;
-    this.rowsAtOnce = (rowsPerSecond + PERIODS_A_SECOND - 1) / PERIODS_A_SECOND;
+    this.rowsAtOnce = rowsPerSecond;
   }
 
   /** Reports damage that a query has found. Can be called on any thread. */
@@ -86,11 +88,11 @@ public final class Scrubber {
       } else if (rowsAtOnce > 0) {
         RowScrub.Findings findings = scrub.next(rowsAtOnce);
         take(findings);
-        restPeriods = findings.isRoundOver() ? REST_PERIODS : 0;
+        restPeriods = findings.isRoundOver() ? REST_ROWS / rowsAtOnce : 0;
       }
     } catch (RuntimeException e) {
       LOG.error("rows could not be read again: check the disk", e);
-      restPeriods = PERIODS_A_SECOND;
+      restPeriods = 1;
     }
   }
 

@@ -1,0 +1,61 @@
+package grapevine.database;
+
+import grapevine.ordering.erasure.RowFinder;
+import grapevine.protocol.MemberId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps what retention knows about the age of rows, so that a restart need not read them all again.
+ * An outdated or lost file only costs reading. But it refers to rows by their sequence numbers, so
+ * it must be deleted when the database is replaced.
+ */
+public record RowAgesFile(Path directory, MemberId owner) {
+  static final String NAME = DatabaseFile.NAME + "-ages";
+
+  private static final Logger LOG = LoggerFactory.getLogger(RowAgesFile.class);
+
+  /** Knows of no rows if the file is missing, damaged, or another member's. */
+  public RowFinder.Ages read() {
+    byte[] bytes;
+    try {
+      bytes = Files.readAllBytes(directory.resolve(NAME));
+    } catch (IOException e) {
+      return RowFinder.Ages.NONE;
+    }
+    ByteBuffer stored = ByteBuffer.wrap(bytes);
+    if (bytes.length < 2 * Long.BYTES || stored.getLong() != checksum(bytes)) {
+      LOG.warn("{} in {} is damaged or foreign: retention reads all rows again", NAME, directory);
+      return RowFinder.Ages.NONE;
+    }
+    long sequence = stored.getLong();
+    TreeMap<Long, Long> blocks = new TreeMap<>();
+    while (stored.hasRemaining()) {
+      blocks.put(stored.getLong(), stored.getLong());
+    }
+    return new RowFinder.Ages(sequence, blocks);
+  }
+
+  public void write(RowFinder.Ages ages) {
+    ByteBuffer stored = ByteBuffer.allocate(2 * Long.BYTES * (1 + ages.oldestMillis().size()));
+    stored.putLong(0).putLong(ages.sequence());
+    ages.oldestMillis().forEach((block, millis) -> stored.putLong(block).putLong(millis));
+    try {
+      DurableFiles.write(
+          directory.resolve(NAME), stored.putLong(0, checksum(stored.array())).array());
+    } catch (IOException e) {
+      LOG.warn("after a restart, retention reads more rows again: {}", e.toString());
+    }
+  }
+
+  private long checksum(byte[] stored) {
+    byte[] content = Arrays.copyOfRange(stored, Long.BYTES, stored.length);
+    return new RowChecksum().add(owner.incarnation()).add(content).value();
+  }
+}

@@ -164,7 +164,7 @@ public final class NewCluster {
     DatabaseCopy.rewrite(backup, to);
   }
 
-  /** As {@link FilePurge} does for a running member. */
+  /** As {@link FilePurge} does for a running member. The rewrite gives the erased space back. */
   private static void purge(Path prepared, SqliteConnection connection, boolean hasErased) {
     FactRequestHashes hashes = new FactRequestHashes(prepared, connection);
     boolean isCleared = false;

@@ -10,6 +10,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Operation;
 import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.erasure.AskErasure;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
@@ -40,6 +41,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -228,6 +230,35 @@ class ErasureInClusterTest {
       awaitStage(cluster, Erasure.Stage.COMPLETE);
       assertThat(traces("")).isEmpty();
     }
+  }
+
+  @Test
+  void the_idle_job_is_woken_by_a_new_retention_and_by_an_erasure() {
+    try (TestCluster cluster = new TestCluster(directory).stepping("erasure", time).start("rm1")) {
+      await().until(() -> read(cluster, "rm1", CommittedState::level) >= FeatureLevel.SEVENTH);
+      force(cluster, "rm1", ORDER, MARKED.order(ORDER, GUEST, time.millis()));
+      time.advance(Duration.ofSeconds(1));
+      Path ages = cluster.directory("rm1").resolve("replica.db-ages");
+      assertThat(ages).doesNotExist();
+
+      force(cluster, "rm1", new CallId(201, 1), ChangeSettings.ofRetention(120));
+      awaitWithoutTime(() -> Files.exists(ages));
+
+      ask(cluster, Scope.ofGuest("guest-2"));
+      long asked = read(cluster, "rm1", state -> ErasureTurns.in(state::fact).turn());
+      awaitWithoutTime(
+          () -> read(cluster, "rm1", state -> ErasureTurns.in(state::fact).turn()) > asked);
+    }
+  }
+
+  /** No pause ends meanwhile, so only a job that was woken runs. */
+  private void awaitWithoutTime(BooleanSupplier isDone) {
+    await()
+        .until(
+            () -> {
+              time.advance(Duration.ZERO);
+              return isDone.getAsBoolean();
+            });
   }
 
   private static boolean isPurgeDue(CommittedState state) throws CommittedState.Outdated {

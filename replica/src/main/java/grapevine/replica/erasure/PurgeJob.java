@@ -13,9 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,8 @@ public final class PurgeJob {
   private volatile Due wanted = new Due(0, 0);
   private volatile long done;
   private volatile Runnable wake;
+  private volatile Runnable wakeWriteback;
+  private volatile Future<Void> purging = CompletableFuture.completedFuture(null);
   // Otherwise the job is working, or in a pause that a new erasure must not end.
   private volatile boolean isIdle;
   // Null between purges.
@@ -74,6 +78,7 @@ public final class PurgeJob {
   }
 
   void start(Scheduler scheduler) {
+    wakeWriteback = scheduler.pace("writeback", PAUSE_IDLE, this::writeBack);
     wake = scheduler.pace("purge", Duration.ZERO, this::purgeIfWanted);
   }
 
@@ -151,18 +156,25 @@ public final class PurgeJob {
                 + " that are away");
   }
 
-  /** This thread has nothing else to do meanwhile, so it syncs what the purge writes. */
   private void purgeDatabase() throws InterruptedException, ExecutionException {
     Future<Void> purged = database.purge(space::canSpare);
-    boolean isWriting = true;
-    while (isWriting || !purged.isDone()) {
-      TimeUnit.NANOSECONDS.sleep(PAUSE_WAITING.toNanos());
-      isWriting = database.syncPurge();
-      sayWait(
-          "the database is purged when every member has the records of this one. If it must be"
-              + " rewritten, that takes minutes for some gigabytes");
+    purging = purged;
+    wakeWriteback.run();
+    while (true) {
+      try {
+        purged.get(WAIT_SAID_NANOS, TimeUnit.NANOSECONDS);
+        return;
+      } catch (TimeoutException e) {
+        sayWait(
+            "the database is purged when every member has the records of this one. If it must be"
+                + " rewritten, that takes minutes for some gigabytes");
+      }
     }
-    purged.get();
+  }
+
+  private Duration writeBack() {
+    boolean isPurging = !purging.isDone();
+    return database.syncPurge() || isPurging ? PAUSE_WAITING : PAUSE_IDLE;
   }
 
   private void sayWait(String reason) {

@@ -36,8 +36,7 @@ public final class BooksBehind implements Cause {
         || mayStillBeCooked(found, nowMillis)) {
       return Optional.empty();
     }
-    PlaceOrder placed =
-        state.operation(entry.order()).orElseThrow().as(PlaceOrder.class).orElseThrow();
+    PlaceOrder placed = found.placed();
     Payment book = found.paying().book();
     FollowOrder follow =
         new FollowOrder(

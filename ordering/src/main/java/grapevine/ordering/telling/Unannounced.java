@@ -12,8 +12,6 @@ import grapevine.ordering.outbox.Cause;
 import grapevine.ordering.outbox.Cursor;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.state.OpenWork;
-import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.Announce;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
@@ -83,20 +81,17 @@ public final class Unannounced implements Cause {
 
   private static Optional<Read> read(CallId order, CommittedState state)
       throws CommittedState.Outdated {
-    List<OperationRow> rows = new ArrayList<>(state.orderAndEvents(order));
-    VectorTimestamp records =
-        rows.stream()
-            .map(row -> OrderReader.upTo(row.dot()))
+    return state
+        .order(order)
+        .map(progress -> new Read(progress.placed().facts(), progress, records(progress, state)));
+  }
+
+  /** The order's state does not name the record of a late start, but the whole state covers it. */
+  private static VectorTimestamp records(OrderProgress progress, CommittedState state) {
+    return progress.announcing().start() != null
+        ? state.timestamps().value()
+        : progress.dots().stream()
+            .map(OrderReader::upTo)
             .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
-    Optional<PlaceOrder> placed =
-        rows.stream()
-            .filter(row -> row.callId().equals(order))
-            .findFirst()
-            .flatMap(row -> row.as(PlaceOrder.class));
-    for (CallId fact : OpenWork.factsOf(order)) {
-      state.operation(fact).ifPresent(rows::add);
-    }
-    return OrderProgress.of(order, rows)
-        .flatMap(progress -> placed.map(found -> new Read(found, progress, records)));
   }
 }

@@ -115,7 +115,7 @@ final class PageGaps implements AutoCloseable {
     if (opened == null) {
       opened = new RandomAccessFile(database.toFile(), "rw");
     }
-    ByteBuffer header = read(opened, 0, ByteBuffer.allocate(AUTO_VACUUM_AT + Integer.BYTES));
+    ByteBuffer header = read(opened, 0, new byte[AUTO_VACUUM_AT + Integer.BYTES]);
     int pageBytes = header.getChar(PAGE_SIZE_AT);
     // The size 1 stands for 65,536. We use neither that nor auto_vacuum, which adds a page type.
     long pages = opened.length() / pageBytes;
@@ -127,13 +127,13 @@ final class PageGaps implements AutoCloseable {
     if (frames != ALL) {
       written.and(pagesInLog(frames, pageBytes));
     }
-    ByteBuffer page = ByteBuffer.allocate(pageBytes);
+    byte[] page = new byte[pageBytes];
     byte[] zeros = new byte[pageBytes];
     // Page 1 holds only the schema.
     for (int n = written.nextSetBit(2); n > 0; n = written.nextSetBit(n + 1)) {
       long at = (n - 1L) * pageBytes;
       Gap gap = Gap.of(read(opened, at, page));
-      if (!Arrays.equals(page.array(), gap.from, gap.to, zeros, gap.from, gap.to)) {
+      if (!Arrays.equals(page, gap.from, gap.to, zeros, gap.from, gap.to)) {
         opened.seek(at + gap.from);
         opened.write(zeros, 0, gap.to - gap.from);
       }
@@ -144,7 +144,7 @@ final class PageGaps implements AutoCloseable {
 
   private BitSet pagesInLog(long frames, int pageBytes) throws IOException {
     BitSet pages = new BitSet();
-    ByteBuffer number = ByteBuffer.allocate(Integer.BYTES);
+    byte[] number = new byte[Integer.BYTES];
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       for (long frame = 0; frame < frames; frame++) {
         long at = LOG_HEADER_BYTES + frame * (FRAME_HEADER_BYTES + pageBytes);
@@ -179,11 +179,10 @@ final class PageGaps implements AutoCloseable {
     }
   }
 
-  private static ByteBuffer read(RandomAccessFile file, long at, ByteBuffer into)
-      throws IOException {
+  private static ByteBuffer read(RandomAccessFile file, long at, byte[] into) throws IOException {
     file.seek(at);
-    file.readFully(into.array());
-    return into;
+    file.readFully(into);
+    return ByteBuffer.wrap(into);
   }
 
   private byte[] stamp() throws IOException {

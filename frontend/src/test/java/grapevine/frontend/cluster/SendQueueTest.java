@@ -48,8 +48,8 @@ class SendQueueTest {
 
   @Test
   void queries_wait_too_while_the_load_is_heavy() {
-    int tick = SendQueue.WINDOW_TICKS;
-    for (int i = 0; i < SendQueue.HEAVY_CALLS * tick; i++) {
+    long tick = SendQueue.WINDOW_TICKS;
+    for (long i = 0; i < SendQueue.HEAVY_CALLS * tick; i++) {
       queue.add("rm1", QUERY);
     }
     turn(tick, BUSY, UPDATE);

@@ -222,12 +222,9 @@ public final class Outbox {
   private Update update(Payload batch, VectorTimestamp after) {
     batches = Math.max(batches, listed.lastBatch().orElse(0)) + 1;
     byte[] number = ByteBuffer.allocate(2 * Long.BYTES).putLong(run).putLong(batches).array();
+    // The content is left out, because an erasure would not find its hash.
     Hash128 hash =
-        Hash128.of(
-            "grapevine/batch/1",
-            me.toString().getBytes(StandardCharsets.UTF_8),
-            number,
-            batch.bytes());
+        Hash128.of("grapevine/batch/1", me.toString().getBytes(StandardCharsets.UTF_8), number);
     CallId callId =
         listed.lastBatch().isPresent()
             ? LastBatch.callId(me, batches, hash.low())

@@ -129,8 +129,9 @@ record EmailApi(CallHandler calls, MailKeys keys) {
         || call.level() < FeatureLevel.SEVENTH) {
       return CompletableFuture.completedFuture(null);
     }
-    return call.force(
-            call.callIdOfStep("reset-links"), call.requestHash(""), new EndResetLinks(person(call)))
+    // A hash of the request would let anybody test a guess of the name in its path.
+    Hash128 callId = call.callIdOfStep("reset-links");
+    return call.force(callId, callId, new EndResetLinks(person(call)))
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 

@@ -230,7 +230,9 @@ public final class FakeCluster implements ReplicaCluster {
 
   @Override
   public int levelOf(String name) {
-    return level.known();
+    // A cancel sets a timer just before the answer leaves. Whether a waiting client then lets time
+    // pass would be a matter of chance, so only the tests of standbys get them.
+    return holdsStandbys || losesCalls ? level.known() : LinkMessage.Standby.LEVEL - 1;
   }
 
   /** As if some process still ran the first release. */

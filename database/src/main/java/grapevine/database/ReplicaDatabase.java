@@ -21,7 +21,6 @@ import grapevine.protocol.Member;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -258,11 +257,6 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    */
   public boolean syncPurge() {
     return file.writeback().look();
-  }
-
-  /** The purge job calls {@link #syncPurge} now. */
-  public Duration writeBack() {
-    return Duration.ofNanos(-1);
   }
 
   /** For a database that nobody else uses: keeps only these records of the log, and purges it. */

@@ -465,8 +465,6 @@ final class ReplicaParts {
     adjuster.start(scheduler, wakeups);
     outbox.start(scheduler, wakeups);
     erasure.start(scheduler, wakeups);
-    scheduler.pace("purge", Duration.ZERO, purge::look);
-    scheduler.pace("writeback", Duration.ZERO, database::writeBack);
     photos.start(scheduler);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("releases", Duration.ZERO, releases::look);

@@ -82,11 +82,6 @@ public final class PurgeJob {
     wake = scheduler.pace("purge", Duration.ZERO, this::purgeIfWanted);
   }
 
-  /** The erasure job starts this job now. */
-  public Duration look() {
-    return Scheduler.PacedJob.END;
-  }
-
   /**
    * From the erasure job's thread.
    *

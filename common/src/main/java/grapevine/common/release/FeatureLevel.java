@@ -17,7 +17,8 @@ package grapevine.common.release;
  *       their dashes are; restaurants need no position. Accounts have approvals, jobs and one-time
  *       links. There are settings, the office, own drivers, notes for the door, telephone orders
  *       and answers to reviews. Also payments, webhooks, mail, push, shops and erasures.
- *   <li>7: the next release.
+ *   <li>7: notifications follow a cursor, the outbox keeps only its last batch, the second copy of
+ *       a query stands by, and a new address ends reset links.
  * </ul>
  */
 public final class FeatureLevel {

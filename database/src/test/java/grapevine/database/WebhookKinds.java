@@ -43,7 +43,7 @@ final class WebhookKinds {
         (some, call) -> new TestWebhook(FIRST_ID, Hash128.of(call), some.millis()));
     all.put(
         ResendDelivery.class,
-        (some, call) -> new ResendDelivery(FIRST_ID, tested().task().id(), some.millis(), null));
+        (some, call) -> new ResendDelivery(FIRST_ID, tested().task().id(), some.millis()));
     all.put(
         Announce.class,
         (some, call) ->
@@ -72,7 +72,6 @@ final class WebhookKinds {
         new WebhookQuery.ListWebhooks(Universe.RESTAURANTS.get(0)),
         new WebhookQuery.GetWebhook(FIRST_ID),
         new WebhookQuery.ListWebhookDeliveries(FIRST_ID),
-        new WebhookQuery.FindDelivered(FIRST_ID, tested().task().id()),
         new WebhookQuery.GetAddressExceptions());
   }
 

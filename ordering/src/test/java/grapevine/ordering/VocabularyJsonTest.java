@@ -469,7 +469,7 @@ class VocabularyJsonTest {
                     new AddWebhook("w", "r", "a", "https://t/", List.of(EventType.READY), "c", 5),
                     new SwitchWebhook("w", Webhook.State.OFF),
                     new TestWebhook("w", HASH, 5),
-                    new ResendDelivery("w", "d", 5, null),
+                    new ResendDelivery("w", "d", 5),
                     new Announce(order, "r", List.of(placed), 6),
                     new SetAddressExceptions(List.of("t:80")))
                 .map(operation -> Json.text(operation).replace('"', '\'').replace(order, "o")))
@@ -492,7 +492,6 @@ class VocabularyJsonTest {
     assertThat(
             Stream.of(
                     new SaveCursor(announce, 1, 2, OrderStatus.READY, List.of(), List.of()),
-                    new ResendDelivery("w", "d", 5, order),
                     new Delivered("w", order, List.of()),
                     new LastBatch(7, ForcedResult.DONE))
                 .map(each -> Json.text(each).replace('"', '\'').replace(order, "o")))
@@ -500,7 +499,6 @@ class VocabularyJsonTest {
             "{'op':'save-cursor','announce':{'op':'announce','orderId':'o','restaurantId':'r',"
                 + "'events':[],'atMillis':6},'announcedBefore':1,'erasedBefore':2,'told':'READY',"
                 + "'actions':[],'findings':[]}",
-            "{'op':'resend-delivery','webhookId':'w','deliveryId':'d','atMillis':5,'orderId':'o'}",
             "{'audience':'w','orderId':'o','items':[]}",
             "{'call':7,'result':{'result':'done'}}");
   }

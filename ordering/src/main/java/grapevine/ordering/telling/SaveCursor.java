@@ -122,7 +122,7 @@ public record SaveCursor(
     }
     // The member may not have known of a webhook yet.
     Set<String> known = actions.stream().map(it -> it.task().id()).collect(Collectors.toSet());
-    for (Task task : announce.deliveries(facts.reaching(announce.restaurantId()))) {
+    for (Task task : announce.deliveries(facts.reaching(announce.restaurantId()), level())) {
       if (!known.contains(task.id())) {
         Action.want(task, announce.atMillis(), state);
       }

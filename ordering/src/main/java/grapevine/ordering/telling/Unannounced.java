@@ -63,7 +63,9 @@ public final class Unannounced implements Cause {
       return Optional.of(new Step(tell.isPresent() ? tell.get() : announce, read.records));
     }
     List<Action> wanted = new ArrayList<>();
-    announce.deliveries(webhooks).forEach(task -> wanted.add(Action.wanted(task, nowMillis)));
+    announce
+        .deliveries(webhooks, state.level())
+        .forEach(task -> wanted.add(Action.wanted(task, nowMillis)));
     for (Telling message : tell.map(Tell::messages).orElse(List.of())) {
       wanted.add(Action.wanted(message.task(), message.dueAtMillis(nowMillis)));
     }

@@ -43,20 +43,20 @@ public record Announce(
       return ForcedResult.OVERTAKEN;
     }
     new Announce(orderId, restaurantId, news, atMillis)
-        .deliveries(facts.reaching(restaurantId))
+        .deliveries(facts.reaching(restaurantId), state.level())
         .forEach(task -> Action.want(task, atMillis, state));
     news.forEach(event -> marks.add(event.mark()));
     state.keep(WebhookFacts.announcedKey(orderId), new WebhookFacts.Announced(marks));
     return ForcedResult.DONE;
   }
 
-  /** One for each event and each of these webhooks that takes it. */
-  public List<Task> deliveries(List<Webhook> webhooks) {
+  /** One for each event and each of these webhooks that takes it, at this feature level. */
+  public List<Task> deliveries(List<Webhook> webhooks, int level) {
     List<Task> tasks = new ArrayList<>();
     for (WebhookEvent event : events) {
       for (Webhook webhook : webhooks) {
         if (webhook.wants(event.type())) {
-          tasks.add(event.task(webhook.id(), orderId, atMillis));
+          tasks.add(event.task(webhook.id(), orderId, atMillis, level));
         }
       }
     }

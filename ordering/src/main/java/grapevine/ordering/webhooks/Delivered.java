@@ -34,9 +34,7 @@ public record Delivered(String audience, String orderId, List<Item> items) {
         deliveries.stream()
             .collect(
                 Collectors.groupingBy(
-                    each -> key(each.task().receiver(), each.task().subject()),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+                    each -> key(each.task().id()), LinkedHashMap::new, Collectors.toList()));
     byKey.forEach(
         (key, more) -> {
           List<Item> items = new ArrayList<>();
@@ -47,8 +45,8 @@ public record Delivered(String audience, String orderId, List<Item> items) {
         });
   }
 
-  static String key(String webhookId, String orderId) {
-    return ForcedFacts.key("delivered", webhookId, orderId);
+  static String key(String deliveryId) {
+    return ForcedFacts.key("delivered", WebhookEvent.sharedPart(deliveryId));
   }
 
   static boolean isKey(String key) {

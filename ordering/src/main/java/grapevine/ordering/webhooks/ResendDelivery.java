@@ -1,6 +1,5 @@
 package grapevine.ordering.webhooks;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
@@ -10,28 +9,19 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
 import java.util.Optional;
 
-/**
- * Forced: sends a delivery again, now and with the same id, if its webhook is on.
- *
- * @param orderId if the delivery is in a {@link Delivered}; else null, and not written
- */
-public record ResendDelivery(
-    String webhookId,
-    String deliveryId,
-    long atMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String orderId)
+/** Forced: sends a delivery again, now and with the same id, if its webhook is on. */
+public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("resend-delivery", ResendDelivery.class);
 
   public ResendDelivery {
     Bounds.required("webhookId", webhookId, Bounds.ID_CHARS);
     Bounds.required("deliveryId", deliveryId, Bounds.ID_CHARS);
-    Bounds.optional("orderId", orderId, Bounds.ID_CHARS);
   }
 
   @Override
   public int level() {
-    return orderId == null ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
+    return FeatureLevel.SIXTH;
   }
 
   @Override
@@ -64,9 +54,7 @@ public record ResendDelivery(
   }
 
   private Optional<Action> delivered(ForcedState state) {
-    return Optional.ofNullable(orderId)
-        .flatMap(order -> state.find(Delivered.key(webhookId, order), Delivered.class))
-        .stream()
+    return state.find(Delivered.key(deliveryId), Delivered.class).stream()
         .flatMap(found -> found.actions().stream())
         .filter(action -> action.task().id().equals(deliveryId))
         .findFirst();

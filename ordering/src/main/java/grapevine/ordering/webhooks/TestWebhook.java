@@ -38,6 +38,6 @@ public record TestWebhook(String id, Hash128 call, long atMillis) implements For
   }
 
   public Task task() {
-    return WebhookEvent.of(EventType.TEST, call.hex(), atMillis).task(id, "", atMillis);
+    return WebhookEvent.of(EventType.TEST, call.hex(), atMillis).task(id, "", atMillis, level());
   }
 }

@@ -1,6 +1,7 @@
 package grapevine.ordering.webhooks;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.outbox.Task;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,9 @@ import java.nio.charset.StandardCharsets;
  * @param atMillis 0 if no row says when it happened
  */
 public record WebhookEvent(long mark, EventType type, long atMillis) {
+  /** Of a delivery's id: "msg_" and 80 bits. The other 48 bits tell an order's events apart. */
+  private static final int SHARED_CHARS = 20;
+
   /**
    * @param source what it follows from, such as a call id
    */
@@ -27,16 +31,26 @@ public record WebhookEvent(long mark, EventType type, long atMillis) {
 
   /**
    * Its delivery to one webhook. The task's id is what the receiver gets as {@code webhook-id}.
+   * From feature level 7 on, the ids of one order and webhook begin alike, so that an id leads to
+   * its {@link Delivered}. An event keeps its id, because it is announced at only one level.
    *
    * @param orderId empty for a test
    */
-  Task task(String webhookId, String orderId, long nowMillis) {
-    byte[] parts = (webhookId + "/" + orderId + "/" + mark).getBytes(StandardCharsets.UTF_8);
-    return new Task(
-        "msg_" + Hash128.of("grapevine/webhook-delivery/1", parts).base32(),
-        Task.Kind.WEBHOOK,
-        webhookId,
-        orderId,
-        type.name() + " " + (atMillis == 0 ? nowMillis : atMillis));
+  Task task(String webhookId, String orderId, long nowMillis, int level) {
+    String id = idOf(webhookId + "/" + orderId + "/" + mark);
+    if (level >= FeatureLevel.SEVENTH) {
+      id = sharedPart(idOf(webhookId + "/" + orderId)) + id.substring(SHARED_CHARS);
+    }
+    String detail = type.name() + " " + (atMillis == 0 ? nowMillis : atMillis);
+    return new Task(id, Task.Kind.WEBHOOK, webhookId, orderId, detail);
+  }
+
+  static String sharedPart(String deliveryId) {
+    return deliveryId.substring(0, Math.min(SHARED_CHARS, deliveryId.length()));
+  }
+
+  private static String idOf(String parts) {
+    byte[] bytes = parts.getBytes(StandardCharsets.UTF_8);
+    return "msg_" + Hash128.of("grapevine/webhook-delivery/1", bytes).base32();
   }
 }

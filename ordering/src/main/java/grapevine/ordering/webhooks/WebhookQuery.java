@@ -40,19 +40,6 @@ public sealed interface WebhookQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** Finds the {@link Delivered} that holds a delivery. It needs feature level 7. */
-  record FindDelivered(String webhookId, String id) implements WebhookQuery<FoundDelivered> {
-    public FindDelivered {
-      Bounds.required("webhookId", webhookId, Bounds.ID_CHARS);
-      Bounds.required("id", id, Bounds.ID_CHARS);
-    }
-  }
-
-  /**
-   * @param orderId null if the delivery has an action of its own, or was not found
-   */
-  record FoundDelivered(String orderId) implements Answer {}
-
   record GetAddressExceptions() implements WebhookQuery<FoundAddressExceptions> {}
 
   record FoundAddressExceptions(List<String> addresses) implements Answer {

@@ -10,7 +10,6 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,11 +19,6 @@ import java.util.Optional;
 /** Answers each {@link WebhookQuery} from one committed state. */
 public record WebhookReader(CommittedState committed) {
   private static final int DELIVERIES_MAX = 100;
-
-  /** Through so many of a webhook's last rows a delivery is searched. An order has about one. */
-  private static final int SEARCHED_MAX = 10_000;
-
-  private static final int PAGE = 500;
   private static final Comparator<Action> OLDEST_FIRST =
       Comparator.comparingLong((Action action) -> WebhookEvent.in(action.task()).atMillis())
           .thenComparing(action -> WebhookEvent.in(action.task()).type())
@@ -44,15 +38,15 @@ public record WebhookReader(CommittedState committed) {
     if (query instanceof WebhookQuery.ListWebhookDeliveries list) {
       return new WebhookQuery.FoundWebhookDeliveries(deliveries(list.id()));
     }
-    if (query instanceof WebhookQuery.FindDelivered find) {
-      return new WebhookQuery.FoundDelivered(orderOf(find));
-    }
     return new WebhookQuery.FoundAddressExceptions(facts.exceptions());
   }
 
   private List<Action> deliveries(String webhookId) throws CommittedState.Outdated {
     Map<String, Action> byId = new LinkedHashMap<>();
-    for (OperationRow row : rows(webhookId, ListCursor.START, DELIVERIES_MAX)) {
+    long audience = Subjects.of(webhookId);
+    for (OperationRow row :
+        committed.newest(
+            RowIndex.AUDIENCE, audience, OperationKind.FACT, ListCursor.START, DELIVERIES_MAX)) {
       for (Action action : deliveriesIn(row, webhookId)) {
         if (byId.size() < DELIVERIES_MAX && !byId.containsKey(action.task().id())) {
           String id = action.task().id();
@@ -63,33 +57,8 @@ public record WebhookReader(CommittedState committed) {
     return byId.values().stream().sorted(OLDEST_FIRST.reversed()).toList();
   }
 
-  /** A delivery's id is a hash, so it does not lead to its order. */
-  private String orderOf(WebhookQuery.FindDelivered find) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.START;
-    for (int read = 0; read < SEARCHED_MAX && ownAction(find.id()).isEmpty(); read += PAGE) {
-      List<OperationRow> rows = rows(find.webhookId(), after, PAGE);
-      for (OperationRow row : rows) {
-        if (isDelivered(row)
-            && new String(row.body().bytes(), StandardCharsets.ISO_8859_1).contains(find.id())) {
-          return valueIn(row, Delivered.class).orderId();
-        }
-        after = ListCursor.at(row);
-      }
-      if (rows.size() < PAGE) {
-        break;
-      }
-    }
-    return null;
-  }
-
   private Optional<Action> ownAction(String deliveryId) throws CommittedState.Outdated {
     return committed.fact(Action.key(deliveryId), Action.class);
-  }
-
-  private List<OperationRow> rows(String webhookId, ListCursor after, int limit)
-      throws CommittedState.Outdated {
-    return committed.newest(
-        RowIndex.AUDIENCE, Subjects.of(webhookId), OperationKind.FACT, after, limit);
   }
 
   /** The last one first. */

@@ -173,38 +173,24 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
 
   private CompletableFuture<Reply> test(ClusterCall call) {
     return send(
-        call,
-        id ->
-            CompletableFuture.completedFuture(new TestWebhook(id, call.callId(), call.nowMillis())),
-        ProblemCode.WEBHOOK_OFF);
+        call, id -> new TestWebhook(id, call.callId(), call.nowMillis()), ProblemCode.WEBHOOK_OFF);
   }
 
   private CompletableFuture<Reply> resend(ClusterCall call) {
-    return send(call, id -> resending(call, id), ProblemCode.WEBHOOK_UNKNOWN);
-  }
-
-  private static CompletableFuture<Operation> resending(ClusterCall call, String webhookId) {
-    String id = idIn(call, 1);
-    CompletableFuture<String> orderId =
-        call.level() < FeatureLevel.SEVENTH
-            ? CompletableFuture.completedFuture(null)
-            : call.ask(new WebhookQuery.FindDelivered(webhookId, id))
-                .thenApply(seen -> seen.answer().orderId());
-    return orderId.thenApply(order -> new ResendDelivery(webhookId, id, call.nowMillis(), order));
+    return send(
+        call,
+        id -> new ResendDelivery(id, idIn(call, 1), call.nowMillis()),
+        ProblemCode.WEBHOOK_UNKNOWN);
   }
 
   private CompletableFuture<Reply> send(
-      ClusterCall call,
-      Function<String, CompletableFuture<Operation>> ofWebhook,
-      ProblemCode ifOvertaken) {
+      ClusterCall call, Function<String, Operation> ofWebhook, ProblemCode ifOvertaken) {
     return own(call)
         .thenApply(WebhookApi::present)
         .thenCompose(
             webhook -> {
               requireState(webhook, Set.of(Webhook.State.ON));
-              return ofWebhook
-                  .apply(webhook.id())
-                  .thenCompose(operation -> decide(call, webhook.id(), operation, ifOvertaken))
+              return decide(call, webhook.id(), ofWebhook.apply(webhook.id()), ifOvertaken)
                   .thenCompose(
                       done -> call.readBack(new WebhookQuery.ListWebhookDeliveries(webhook.id())));
             })

@@ -4,11 +4,13 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.outbox.Action;
@@ -19,6 +21,8 @@ import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.telling.SaveCursor;
+import grapevine.ordering.webhooks.Announce;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.SwitchWebhook;
 import grapevine.ordering.webhooks.Webhook;
@@ -91,6 +95,9 @@ class SentFirstTest {
     assertThat(shown(id)).containsExactly(order + " order.placed DELIVERED 1 Answered 200.");
     assertThat(owner.post("/v1/webhooks/" + register() + resend(id), "").refusal())
         .isEqualTo("404 WEBHOOK_UNKNOWN");
+    for (String unknown : List.of("msg_", id.substring(0, id.length() - 1))) {
+      assertThat(owner.post(path(resend(unknown)), "").refusal()).isEqualTo("404 WEBHOOK_UNKNOWN");
+    }
 
     done(owner.post(path(resend(id)), ""));
     outbox.run();
@@ -98,6 +105,21 @@ class SentFirstTest {
 
     assertThat(sent).containsExactly(sent.get(0), sent.get(0));
     assertThat(shown(id)).containsExactly(order + " order.placed DELIVERED 2 Answered 200.");
+  }
+
+  @Test
+  void a_delivery_can_be_sent_again_however_many_orders_have_followed() {
+    place();
+    outbox.run();
+    pass(SETTINGS.saveMillis() + SETTINGS.lingerMillis());
+    for (int hundred = 0; hundred <= 100; hundred++) {
+      saveDeliveriesOfHundredOrders(hundred * 100);
+    }
+
+    done(owner.post(path(resend(sent.get(0).id())), ""));
+    outbox.run();
+
+    assertThat(sent).containsExactly(sent.get(0), sent.get(0));
   }
 
   @Test
@@ -185,9 +207,15 @@ class SentFirstTest {
     pass(SETTINGS.saveMillis() + SETTINGS.lingerMillis());
 
     assertThat(types()).containsExactly(EventType.PLACED, EventType.ACCEPTED);
+    assertThat(sent).extracting(Task::id).allMatch(id -> id.matches("msg_[a-z2-7]{26}"));
     assertThat(sent.stream().flatMap(task -> shown(task.id()).stream()))
         .hasSize(2)
         .allMatch(delivery -> delivery.contains("DELIVERED 1"));
+
+    List<Task> first = List.copyOf(sent);
+    first.forEach(task -> done(owner.post(path(resend(task.id())), "")));
+    outbox.run();
+    assertThat(sent.subList(first.size(), sent.size())).containsExactlyInAnyOrderElementsOf(first);
   }
 
   private FakeOutbox start() {
@@ -206,6 +234,20 @@ class SentFirstTest {
 
   private String place() {
     return takeaway.place(Person.guest(frontEnd));
+  }
+
+  private void saveDeliveriesOfHundredOrders(int first) {
+    long now = frontEnd.nowMillis();
+    List<Action> deliveries = new ArrayList<>();
+    String order = null;
+    for (int number = first; number < first + 100; number++) {
+      Hash128 hash = Hash128.of("order " + number);
+      order = CanonicalHash.orderId(hash);
+      Task task = new Task("msg_" + hash.base32(), Task.Kind.WEBHOOK, till, order, "PLACED " + now);
+      deliveries.add(new Action(task, Action.State.DONE, 1, 0, now, now, null, false, null));
+    }
+    Announce nothingNew = new Announce(order, takeaway.id(), List.of(), now);
+    frontEnd.cluster().force(new SaveCursor(nothingNew, 0, 0, null, deliveries, List.of()));
   }
 
   private String register() {

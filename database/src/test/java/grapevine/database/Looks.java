@@ -51,6 +51,8 @@ final class Looks {
       all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW, true));
     }
     Universe.RESTAURANTS.forEach(restaurant -> addOfRestaurant(restaurant, all));
+    Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR)));
+    all.add(new OrderQuery.GetQuote(basket(), Universe.NOW));
     Universe.ACCOUNTS.forEach(account -> addOfAccount(account, all));
     for (String name : Universe.NAMES) {
       all.add(new AccountQuery.FindAccount(name));
@@ -139,7 +141,6 @@ final class Looks {
     String today = BusinessDay.at(Universe.NOW).date().toString();
     all.add(new RestaurantQuery.GetVat(restaurant));
     all.add(new ShopQuery.GetShop(restaurant));
-    Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR)));
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, true));
@@ -154,7 +155,6 @@ final class Looks {
     all.add(new RestaurantQuery.GetRestaurant(restaurant, Universe.NOW));
     all.add(new RestaurantQuery.GetMenu(restaurant, Universe.NOW));
     all.add(new RestaurantQuery.GetKitchen(restaurant, OPERATOR));
-    all.add(new OrderQuery.GetQuote(basket(), Universe.NOW));
   }
 
   private static void addOfAccount(String account, List<Query<?>> all) {

@@ -7,21 +7,15 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.RowsInMemory;
-import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.ordering.outbox.LastBatch;
 import grapevine.protocol.CallId;
-import grapevine.protocol.DiskFullException;
-import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.ExecutedOperations;
 import grapevine.protocol.ExecutedOperations.Execution;
-import grapevine.protocol.Journal;
 import grapevine.protocol.LogRecord;
-import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Value;
-import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,88 +26,44 @@ import java.util.Optional;
  * A disk in memory, with the value on it. The fields of this class hold the committed state. Only a
  * commit changes them.
  */
-public final class MemoryDisk implements Disk {
-  private final MemberId me;
-  private final MemoryLog log = new MemoryLog();
+public final class MemoryDisk extends JournalInMemory {
   private final CommittedOrders orders = new CommittedOrders();
   // The same rows for the real readers, which answer the queries that CommittedOrders does not.
   private final RowsInMemory rows = new RowsInMemory();
   // The results of forced updates. Both maps are only accessed by key.
   private final Map<String, byte[]> facts = new LinkedHashMap<>();
   private final Map<CallId, Value.Decision> decisions = new LinkedHashMap<>();
-  private Saved saved = new Saved(List.of(), Timestamps.ZERO, 0);
-  private Opened process;
-  private boolean isFull;
+  private long digest;
 
   /** Creates an empty disk for a replica manager with this identity. */
   public MemoryDisk(MemberId me) {
-    this.me = me;
+    super(me);
   }
 
   @Override
-  public OpenDisk open() {
-    if (process != null) {
-      throw new IllegalStateException("another process has the disk of " + me + " open");
-    }
-    process = new Opened();
-    return process;
+  Opened newProcess() {
+    return new OpenValue();
   }
 
   @Override
   public Disk copyFor(MemberId member) {
     MemoryDisk copy = new MemoryDisk(member);
-    copy.log.addAll(log);
+    copyJournalTo(copy);
     orders.eachRow(copy.orders::put);
     copy.rows.putAll(rows);
     copy.facts.putAll(facts);
     copy.decisions.putAll(decisions);
-    copy.saved = new Saved(saved.members, withoutOwn(saved.timestamps), saved.digest);
+    copy.digest = digest;
     return copy;
   }
 
-  /** What a copy keeps of its donor's timestamps. */
-  static Timestamps withoutOwn(Timestamps seen) {
-    return new Timestamps(
-        seen.value(), seen.floor(), seen.settled(), 0, 0, seen.lamport(), seen.forcedIndex());
-  }
-
-  @Override
-  public void full(boolean isFullNow) {
-    isFull = isFullNow;
-  }
-
-  @Override
-  public void close() {
-    process = null;
-  }
-
-  /** What a commit writes in addition to the tables. */
-  private record Saved(List<Member> members, Timestamps timestamps, long digest) {}
-
-  /** The disk as one process sees it. Its fields hold the open transaction. */
-  private final class Opened implements OpenDisk, Journal, Value, ExecutedOperations, ForcedState {
-    private final DurableState recovered;
-    private final List<Runnable> newInLog = new ArrayList<>();
+  private final class OpenValue extends Opened implements Value, ExecutedOperations, ForcedState {
     private final Map<CallId, ValueRow> newRows = new LinkedHashMap<>();
     private final List<Runnable> newShown = new ArrayList<>();
     private final Map<String, byte[]> newFacts = new LinkedHashMap<>();
     private final Map<CallId, Value.Decision> newDecisions = new LinkedHashMap<>();
-    private Saved unsaved = saved;
+    private long newDigest = digest;
     private LogRecord deciding;
-
-    Opened() {
-      recovered = new DurableState(me, saved.members, saved.timestamps, log.records());
-    }
-
-    @Override
-    public DurableState recovered() {
-      return recovered;
-    }
-
-    @Override
-    public Journal journal() {
-      return this;
-    }
 
     @Override
     public Value value() {
@@ -126,37 +76,12 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
-    public void append(LogRecord record) {
-      newInLog.add(() -> log.append(record));
+    boolean isValueChanged() {
+      return !newRows.isEmpty() || !newDecisions.isEmpty() || !newFacts.isEmpty();
     }
 
     @Override
-    public void discard(VectorTimestamp floor) {
-      newInLog.add(() -> log.discard(floor));
-    }
-
-    @Override
-    public void save(List<Member> members, Timestamps timestamps) {
-      unsaved = new Saved(List.copyOf(members), timestamps, unsaved.digest);
-    }
-
-    @Override
-    public boolean hasWork() {
-      return !newInLog.isEmpty()
-          || !newRows.isEmpty()
-          || !newDecisions.isEmpty()
-          || !newFacts.isEmpty()
-          || !unsaved.equals(saved);
-    }
-
-    @Override
-    public void commit() {
-      requireOpen();
-      if (isFull && hasWork()) {
-        throw new DiskFullException("the disk of " + me + " is full", null);
-      }
-      newInLog.forEach(Runnable::run);
-      newInLog.clear();
+    void commitValue() {
       newRows.values().forEach(orders::put);
       newRows.clear();
       newShown.forEach(Runnable::run);
@@ -165,7 +90,7 @@ public final class MemoryDisk implements Disk {
       newFacts.clear();
       decisions.putAll(newDecisions);
       newDecisions.clear();
-      saved = unsaved;
+      digest = newDigest;
     }
 
     @Override
@@ -203,7 +128,7 @@ public final class MemoryDisk implements Disk {
         return decision;
       }
       newDecisions.put(record.callId(), decision);
-      addToDigest(Payload.of(record.callId() + " " + decision.result()).fingerprint(0));
+      newDigest += Payload.of(record.callId() + " " + decision.result()).fingerprint(0);
       if (ruling.getsRow()) {
         keep(ruling.rowOf(record));
       }
@@ -226,31 +151,27 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public void put(String key, byte[] fact) {
-      get(key).ifPresent(old -> addToDigest(-digestOf(key, old)));
+      get(key).ifPresent(old -> newDigest -= digestOf(key, old));
       newFacts.put(key, fact);
       LogRecord by = deciding;
       newShown.add(() -> rows.putFact(key, fact, by));
-      addToDigest(digestOf(key, fact));
+      newDigest += digestOf(key, fact);
     }
 
     private long digestOf(String key, byte[] fact) {
       return Payload.of(fact).fingerprint(Payload.of(key).fingerprint(0));
     }
 
-    private void addToDigest(long part) {
-      unsaved = new Saved(unsaved.members, unsaved.timestamps, unsaved.digest + part);
-    }
-
     @Override
     public long digest() {
-      return unsaved.digest;
+      return newDigest;
     }
 
     @Override
     public QueryResult answer(Payload payload) {
       requireOpen();
       Query<?> query = Json.read(payload.bytes(), Query.class);
-      Timestamps timestamps = saved.timestamps;
+      Timestamps timestamps = saved().timestamps();
       if (!orders.answers(query)) {
         return rows.answer(payload, me, timestamps);
       }
@@ -263,21 +184,8 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
-    public Optional<Unanswered> unanswered(CallId order) {
-      requireOpen();
-      return rows.unanswered(order, saved.timestamps);
-    }
-
-    @Override
     public OpenLists lists() {
-      return OpenLists.inMemory(() -> rows.stateAt(saved.timestamps));
-    }
-
-    @Override
-    public void close() {
-      if (process == this) {
-        process = null;
-      }
+      return OpenLists.inMemory(() -> rows.stateAt(saved().timestamps()));
     }
 
     private ValueRow row(CallId callId) {
@@ -294,13 +202,7 @@ public final class MemoryDisk implements Disk {
       newRows.put(row.callId(), row);
       newShown.add(() -> rows.put(record));
       long replaced = known == null ? 0 : known.digest();
-      addToDigest(row.digest() - replaced);
-    }
-
-    private void requireOpen() {
-      if (process != this) {
-        throw new IllegalStateException("this process has closed the disk of " + me);
-      }
+      newDigest += row.digest() - replaced;
     }
   }
 }

@@ -11,7 +11,9 @@ public interface OpenLists {
   <T> T read(CommittedStates.Reading<T> reading);
 
   /** How many rows wait to be written to the tables. Always 0 on a disk that has no tables. */
-  int unwrittenRows();
+  default int unwrittenRows() {
+    return 0;
+  }
 
   /** Every row, if the disk can list them; else none. Only right while no transaction is open. */
   default List<OperationRow> allRows() {
@@ -27,11 +29,6 @@ public interface OpenLists {
         } catch (CommittedState.Outdated impossible) {
           throw new IllegalStateException("there are no tables to be outdated", impossible);
         }
-      }
-
-      @Override
-      public int unwrittenRows() {
-        return 0;
       }
     };
   }

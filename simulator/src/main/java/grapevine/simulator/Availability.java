@@ -104,7 +104,7 @@ final class Availability {
   }
 
   private void run() {
-    world.machineNames().forEach(world::start);
+    world.startAll();
     clients.forEach(SteadyClient::begin);
     world.timeline().runUntil(FAILS_AT_MICROS);
     switch (failure) {

@@ -1,7 +1,6 @@
 package grapevine.simulator;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.Mark;
@@ -84,14 +83,15 @@ final class ErasureSimulation {
   private Simulation.Result run() {
     Waits waits = new Waits(world);
     reached(Mark.ERASURE_RUN);
-    world.machineNames().forEach(world::start);
-    waits.runUntil(this::hasLevel, REST_MICROS, "no-rise", world::states);
+    world.startAll();
+    waits.runUntil(
+        () -> world.isKnownToAll(FeatureLevel.SIXTH), REST_MICROS, "no-rise", world::states);
     erasers.begin();
     people.begin();
     faults.begin();
     long loadMicros = dice.between(2 * Timeline.SECOND, 4 * Timeline.SECOND);
     if (dice.chance(EXILE_RUNS)) {
-      world.timeline().after(dice.between(0, loadMicros / 3), () -> faults.exile(loadMicros));
+      world.after(dice.between(0, loadMicros / 3), () -> faults.exile(loadMicros));
     }
     world.timeline().runFor(loadMicros);
     faults.heal();
@@ -111,13 +111,6 @@ final class ErasureSimulation {
         new HistoryChecker().counts(),
         faults.applied(),
         marks);
-  }
-
-  private boolean hasLevel() {
-    return world.replicaNames().stream()
-        .allMatch(
-            name ->
-                world.replica(name).read(CommittedState::level).orElse(0) >= FeatureLevel.SIXTH);
   }
 
   private boolean isResubmitting(MemberId member) {

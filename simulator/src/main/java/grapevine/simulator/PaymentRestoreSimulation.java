@@ -73,7 +73,7 @@ final class PaymentRestoreSimulation {
     Probes probes = Probes.all(settings.replicas(), settings.tolerated());
     try (World world = new World(settings, newDisk, probes, trace, dice.fork("lost"))) {
       new Releases(probes, dice.fork("releases"), false).begin(world);
-      world.machineNames().forEach(world::start);
+      world.startAll();
       PaymentWorkload payments =
           new PaymentWorkload(
               world, new WallClock(20), call -> {}, task -> {}, dice.fork("people"), true);
@@ -94,7 +94,7 @@ final class PaymentRestoreSimulation {
                 cluster);
     Probes probes = Probes.sinceRestore(settings.replicas(), settings.tolerated());
     try (World world = new World(settings, restored, probes, trace, dice.fork("next"))) {
-      world.machineNames().forEach(world::start);
+      world.startAll();
       PaymentWorkload payments = lost.restoredIn(world);
       new Waits(world)
           .runUntil(payments::isIdle, GO_ON_MICROS, "unanswered", () -> "a refund got no answer");

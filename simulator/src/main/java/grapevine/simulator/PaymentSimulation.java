@@ -94,7 +94,7 @@ final class PaymentSimulation {
   }
 
   private Simulation.Result run() {
-    world.machineNames().forEach(world::start);
+    world.startAll();
     payments.begin();
     // The first payments are under way when the first fault strikes.
     world.timeline().runFor(2 * Timeline.SECOND);

@@ -96,7 +96,7 @@ final class RestoreSimulation {
 
   private void liveUntilLost(Path backup) {
     try (World world = new World(settings, this::newDisk, all(), trace, dice.fork("lost"))) {
-      world.machineNames().forEach(world::start);
+      world.startAll();
       clients.forEach(client -> client.enter(world));
       Dice fate = dice.fork("fate");
       world.timeline().runFor(Timeline.SECOND);
@@ -151,8 +151,8 @@ final class RestoreSimulation {
     World world =
         new World(settings, me -> restored(me, cluster), probes, trace, dice.fork("next"));
     try (world) {
-      new LinkObserver(world, probes).begin();
-      world.machineNames().forEach(world::start);
+      new LinkObserver(world).begin();
+      world.startAll();
       clients.forEach(client -> client.enter(world));
       List<VectorTimestamp> seen = clients.stream().map(client -> client.token().vector()).toList();
       List<Boolean> isCovered =

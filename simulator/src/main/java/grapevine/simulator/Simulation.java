@@ -135,7 +135,7 @@ public final class Simulation {
     this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
     this.waits = new Waits(world);
     releases.begin(world);
-    new LinkObserver(world, probes).begin();
+    new LinkObserver(world).begin();
     boolean isOneDiskEnough =
         !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
     this.orders =
@@ -164,7 +164,7 @@ public final class Simulation {
   }
 
   private void run() {
-    world.machineNames().forEach(world::start);
+    world.startAll();
     world.timeline().runFor(FAULTS_BEGIN_MICROS);
     orders.begin();
     names.begin();

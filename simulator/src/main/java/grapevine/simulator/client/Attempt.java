@@ -87,10 +87,7 @@ final class Attempt {
   }
 
   private void limit() {
-    workload
-        .world
-        .timeline()
-        .after(CLIENT_LIMIT_MICROS, () -> end(hasUpdated ? End.UNKNOWN : End.REFUSED));
+    workload.world.after(CLIENT_LIMIT_MICROS, () -> end(hasUpdated ? End.UNKNOWN : End.REFUSED));
   }
 
   private void prepared(FrontEndMachine.Outcome outcome) {

@@ -76,10 +76,7 @@ final class Attempts {
       return;
     }
     if (!isDone && left > 0 && !workload.isOver) {
-      workload
-          .world
-          .timeline()
-          .after(own.around(workload.thinkMicros), () -> attempt(session.token(), false));
+      workload.world.after(own.around(workload.thinkMicros), () -> attempt(session.token(), false));
     } else if (isDone && !isRepeated && own.chance(0.1)) {
       // Pretend that the answer was lost, and perhaps the new token with it.
       isRepeated = true;

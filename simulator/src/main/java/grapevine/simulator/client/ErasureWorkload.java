@@ -97,8 +97,8 @@ public final class ErasureWorkload extends Workload {
 
   /** What keeps the cluster from resting; empty if there is nothing. */
   public Optional<String> unrest() {
-    return world.replicaNames().stream()
-        .flatMap(name -> world.replica(name).read(ErasureWorkload::openWork).stream())
+    return world
+        .readAll(ErasureWorkload::openWork)
         .flatMap(Optional::stream)
         .findFirst()
         .or(() -> isIdle() ? Optional.empty() : Optional.of("calls are under way"));
@@ -201,8 +201,8 @@ public final class ErasureWorkload extends Workload {
   }
 
   private boolean hasOpenOrder(Scope scope) {
-    return world.replicaNames().stream()
-        .flatMap(name -> world.replica(name).read(ErasureWorkload::inKitchen).stream())
+    return world
+        .readAll(ErasureWorkload::inKitchen)
         .flatMap(List::stream)
         .anyMatch(open -> orders.get(open.orderId()).order.isIn(scope));
   }
@@ -210,10 +210,7 @@ public final class ErasureWorkload extends Workload {
   /** The cook goes by the clock, because a call through a dead front end hangs for seconds. */
   private void lookInKitchen() {
     cook.after(COOK_MICROS, this::lookInKitchen);
-    if (isOver
-        && world.replicaNames().stream()
-            .flatMap(name -> world.replica(name).read(ErasureWorkload::inKitchen).stream())
-            .allMatch(List::isEmpty)) {
+    if (isOver && world.readAll(ErasureWorkload::inKitchen).allMatch(List::isEmpty)) {
       return;
     }
     SequentialClient tablet = stranger();

@@ -63,9 +63,9 @@ public final class NameWorkload extends Workload {
     String name = "prize " + ++lastRace;
     for (int i = 1; i <= names; i++) {
       Race race = new Race(name, "r" + i);
-      world.timeline().after(dice.around(PAUSE_MICROS / 20), () -> run(race, 1));
+      world.after(dice.around(PAUSE_MICROS / 20), () -> run(race, 1));
     }
-    world.timeline().after(dice.around(PAUSE_MICROS), this::begin);
+    world.after(dice.around(PAUSE_MICROS), this::begin);
   }
 
   /**
@@ -116,7 +116,7 @@ public final class NameWorkload extends Workload {
       throw new InvariantViolated("race", race + " ends with " + outcome + " after the faults");
     }
     if (attempt < TRIES_MAX && !isOver) {
-      world.timeline().after(dice.around(PAUSE_MICROS), () -> run(race, attempt + 1));
+      world.after(dice.around(PAUSE_MICROS), () -> run(race, attempt + 1));
     } else {
       open.add(race);
     }

@@ -241,14 +241,12 @@ public final class PaymentWorkload extends Workload {
   /** The cluster is not at rest before this has happened. */
   void later(long meanMicros, Runnable action) {
     underWay++;
-    world
-        .timeline()
-        .after(
-            dice.around(meanMicros),
-            () -> {
-              underWay--;
-              action.run();
-            });
+    world.after(
+        dice.around(meanMicros),
+        () -> {
+          underWay--;
+          action.run();
+        });
   }
 
   /**
@@ -302,11 +300,7 @@ public final class PaymentWorkload extends Workload {
 
   /** A replica manager that has not heard of the feature level shows no order's payment. */
   private void waitForLevel() {
-    if (world.replicaNames().stream()
-        .allMatch(
-            replica ->
-                world.replica(replica).read(CommittedState::level).orElse(0)
-                    >= FeatureLevel.SIXTH)) {
+    if (world.isKnownToAll(FeatureLevel.SIXTH)) {
       // Each event is one more action, which costs time.
       if (dice.chance(0.3)) {
         till.register();
@@ -314,7 +308,7 @@ public final class PaymentWorkload extends Workload {
       }
       letCustomerIn();
     } else if (!isOver) {
-      world.timeline().after(WEBHOOK_MICROS, this::waitForLevel);
+      world.after(WEBHOOK_MICROS, this::waitForLevel);
     }
   }
 
@@ -326,7 +320,7 @@ public final class PaymentWorkload extends Workload {
         new PayingCustomer("payer " + customers.size(), this, till.isRegistered());
     customers.put(customer.purchase().orderId(), customer);
     inboxes.open(customer.client(), customer::place);
-    world.timeline().after(dice.around(ORDER_MICROS), this::letCustomerIn);
+    world.after(dice.around(ORDER_MICROS), this::letCustomerIn);
   }
 
   /** Something has changed at the provider. Its webhook can be lost, late or repeated. */
@@ -376,7 +370,7 @@ public final class PaymentWorkload extends Workload {
     } else if (dice.chance(isOver ? 1 : 0.03)) {
       clock.jump(20 * MINUTE_MILLIS);
     }
-    world.timeline().after(WEATHER_MICROS, this::changeTheWeather);
+    world.after(WEATHER_MICROS, this::changeTheWeather);
   }
 
   private Optional<String> openWork() {

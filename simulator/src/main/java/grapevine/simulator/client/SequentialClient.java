@@ -67,7 +67,7 @@ final class SequentialClient {
   }
 
   void after(long meanMicros, Runnable action) {
-    workload.world.timeline().after(dice.around(meanMicros), action);
+    workload.world.after(dice.around(meanMicros), action);
   }
 
   /** Sends an update. Passes on true if it was acknowledged and can no longer be lost. */
@@ -223,10 +223,7 @@ final class SequentialClient {
               }
               once.accept(Optional.ofNullable(outcome.completion()));
             });
-    workload
-        .world
-        .timeline()
-        .after(Attempt.CLIENT_LIMIT_MICROS, () -> once.accept(Optional.empty()));
+    workload.world.after(Attempt.CLIENT_LIMIT_MICROS, () -> once.accept(Optional.empty()));
   }
 
   /** Counts an operation as under way until it has its result. */

@@ -67,7 +67,7 @@ final class Session {
 
   void think() {
     isIdle = true;
-    workload.world.timeline().after(dice.around(workload.thinkMicros), this::act);
+    workload.world.after(dice.around(workload.thinkMicros), this::act);
   }
 
   private void act() {

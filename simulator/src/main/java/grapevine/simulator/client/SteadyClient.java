@@ -48,7 +48,7 @@ public final class SteadyClient {
   }
 
   public void begin() {
-    world.timeline().after(dice.between(0, PAUSE_MICROS), this::write);
+    world.after(dice.between(0, PAUSE_MICROS), this::write);
   }
 
   /** The call that has not ended yet, with its time so far. */
@@ -76,7 +76,7 @@ public final class SteadyClient {
               open = Optional.empty();
               long micros = world.timeline().nowMicros() - start;
               onCall.accept(new Call(isUpdate, take(outcome), start, micros));
-              world.timeline().after(dice.around(PAUSE_MICROS), next);
+              world.after(dice.around(PAUSE_MICROS), next);
             });
   }
 

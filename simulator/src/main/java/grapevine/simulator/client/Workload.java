@@ -90,9 +90,7 @@ public abstract class Workload {
 
   /** Whether a running replica manager knows that the cluster has this feature level (R26). */
   final boolean isAgreed(int level) {
-    return world.replicaNames().stream()
-        .flatMap(replica -> world.replica(replica).read(CommittedState::level).stream())
-        .anyMatch(agreed -> agreed >= level);
+    return world.readAll(CommittedState::level).anyMatch(agreed -> agreed >= level);
   }
 
   /**

@@ -49,7 +49,7 @@ public final class Erasers {
         jobs.get(name).look();
       }
     }
-    world.timeline().after(LOOK_MICROS, this::begin);
+    world.after(LOOK_MICROS, this::begin);
   }
 
   private final class Job {

@@ -67,10 +67,7 @@ public final class Faults {
                     : Network.Quality.GOOD.delayMicros()));
     Dice downtimes = dice.fork("downtime");
     world.onDeath(
-        name ->
-            world
-                .timeline()
-                .after(downtimes.around(2 * EPISODE_MICROS), () -> startUnlessHealed(name)));
+        name -> world.after(downtimes.around(2 * EPISODE_MICROS), () -> startUnlessHealed(name)));
     for (FaultKind kind : kinds) {
       if (kind.compareTo(FaultKind.LONG_DELAYS) > 0) {
         planNext(kind, dice.fork(kind.name()));
@@ -94,7 +91,7 @@ public final class Faults {
               List<Runnable> mends = side.stream().map(one -> world.isolate(one, others)).toList();
               int episode = ++lastEpisode;
               open.put(episode, () -> mends.forEach(Runnable::run));
-              world.timeline().after(dice.between(microsMax / 3, microsMax), () -> mend(episode));
+              world.after(dice.between(microsMax / 3, microsMax), () -> mend(episode));
             });
   }
 
@@ -110,7 +107,7 @@ public final class Faults {
       world.replica(name).failNextSync(false);
     }
     releases.finish();
-    world.machineNames().forEach(world::start);
+    world.startAll();
   }
 
   private double rate(FaultKind kind, int perMille) {
@@ -131,23 +128,21 @@ public final class Faults {
   }
 
   private void planNext(FaultKind kind, Dice own) {
-    world
-        .timeline()
-        .after(
-            own.around(GAP_MICROS),
-            () -> {
-              if (!isHealed) {
-                strike(kind, own);
-                planNext(kind, own);
-              }
-            });
+    world.after(
+        own.around(GAP_MICROS),
+        () -> {
+          if (!isHealed) {
+            strike(kind, own);
+            planNext(kind, own);
+          }
+        });
   }
 
   private void strike(FaultKind kind, Dice own) {
     int episode = ++lastEpisode;
     applied.merge(kind, 1, Integer::sum);
     open.put(episode, begin(kind, own));
-    world.timeline().after(own.around(EPISODE_MICROS), () -> mend(episode));
+    world.after(own.around(EPISODE_MICROS), () -> mend(episode));
   }
 
   private void mend(int episode) {
@@ -187,12 +182,7 @@ public final class Faults {
         return () -> world.network().mend(one, other);
       }
       case TWO_WAY_CUT -> {
-        world.cut(one, other);
-        world.cut(other, one);
-        return () -> {
-          world.network().mend(one, other);
-          world.network().mend(other, one);
-        };
+        return world.isolate(one, List.of(other));
       }
       case ISOLATION -> {
         String alone = own.pick(world.machineNames());

@@ -107,7 +107,7 @@ final class ForcedLogModel {
       for (int times = dice.chance(0.05) ? 2 : 1; times > 0; times--) {
         lastIndex += 1 + (dice.chance(0.2) ? dice.between(1, 3) : 0);
         committed.add(new Input.Committed(lastIndex, command));
-        world.trace.note(timeline.nowMicros(), "order", "has at " + lastIndex, command);
+        world.note("order", "has at " + lastIndex, command);
       }
     }
   }
@@ -122,7 +122,7 @@ final class ForcedLogModel {
           voters().stream().filter(this::isUp).filter(this::reachesMajority).toList();
       if (!able.isEmpty()) {
         leader = dice.pick(able);
-        world.trace.note(timeline.nowMicros(), leader, "leads", "");
+        world.note(leader, "leads", "");
       }
     }
     for (String name : voters()) {

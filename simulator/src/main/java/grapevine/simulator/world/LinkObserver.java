@@ -8,19 +8,11 @@ import grapevine.simulator.check.Probe;
  * Reports the state of all links of the front ends every 100 ms: which replica managers a front end
  * can reach, and which of them it would call.
  */
-public final class LinkObserver {
-  static final long LOOK_MICROS = 100 * Timeline.MILLI;
-
-  private final World world;
-  private final Probe probe;
-
-  public LinkObserver(World world, Probe probe) {
-    this.world = world;
-    this.probe = probe;
-  }
+public record LinkObserver(World world) {
+  private static final long LOOK_MICROS = 100 * Timeline.MILLI;
 
   public void begin() {
-    world.timeline().after(LOOK_MICROS, this::look);
+    world.after(LOOK_MICROS, this::look);
   }
 
   private void look() {
@@ -28,7 +20,7 @@ public final class LinkObserver {
       if (world.machine(link.fromName()) instanceof FrontEndMachine frontEnd) {
         ReplicaMachine replica = world.replica(link.toName());
         boolean isReachable = !frontEnd.isPaused() && link.isOpen() && isActive(replica);
-        probe.linkObserved(
+        world.probe.linkObserved(
             new Probe.LinkState(
                 frontEnd.name,
                 replica.member(),

@@ -117,7 +117,7 @@ public abstract class Machine<I> {
   }
 
   final void note(String verb, Object what) {
-    world.trace.note(timeline.nowMicros(), name, verb, what);
+    world.note(name, verb, what);
   }
 
   final I next() {

@@ -59,7 +59,7 @@ public final class Operator {
     MemberId member = world.replica(victim.get()).member();
     world.kill(victim.get());
     world.bury(victim.get());
-    world.timeline().after(dice.around(4 * PAUSE_MICROS), () -> retire(member, List.of()));
+    world.after(dice.around(4 * PAUSE_MICROS), () -> retire(member, List.of()));
   }
 
   /**
@@ -172,6 +172,6 @@ public final class Operator {
   }
 
   private void again(Runnable next) {
-    world.timeline().after(dice.around(PAUSE_MICROS), next);
+    world.after(dice.around(PAUSE_MICROS), next);
   }
 }

@@ -86,7 +86,7 @@ public final class Outboxes {
       }
     }
     if (!isStopped) {
-      world.timeline().after(LOOK_MICROS, this::begin);
+      world.after(LOOK_MICROS, this::begin);
     }
   }
 
@@ -230,17 +230,15 @@ public final class Outboxes {
 
     /** Runs the action when this process is not paused, and never if it dies before. */
     private void after(long delayMicros, Runnable action) {
-      world
-          .timeline()
-          .after(
-              delayMicros,
-              () -> {
-                if (isAlive() && machine.isPaused()) {
-                  after(LOOK_MICROS, action);
-                } else if (isAlive()) {
-                  action.run();
-                }
-              });
+      world.after(
+          delayMicros,
+          () -> {
+            if (isAlive() && machine.isPaused()) {
+              after(LOOK_MICROS, action);
+            } else if (isAlive()) {
+              action.run();
+            }
+          });
     }
   }
 }

@@ -66,7 +66,7 @@ public final class Releases implements Probe {
         installed.put(name, dice.chance(old) ? earlier : FeatureLevel.KNOWN);
       }
       world.network().refuses(this::refuse);
-      world.timeline().after(LOOK_MICROS, this::look);
+      world.after(LOOK_MICROS, this::look);
     } else {
       raise(RAISES);
     }
@@ -78,7 +78,7 @@ public final class Releases implements Probe {
    */
   private void raise(int left) {
     if (left > 0) {
-      world.timeline().after(LOOK_MICROS / 2, () -> raise(left - 1));
+      world.after(LOOK_MICROS / 2, () -> raise(left - 1));
       world.replicaNames().stream()
           .filter(this::isThere)
           .forEach(name -> raise(world.replica(name), FeatureLevel.KNOWN));
@@ -171,7 +171,7 @@ public final class Releases implements Probe {
   }
 
   private void look() {
-    world.timeline().after(LOOK_MICROS, this::look);
+    world.after(LOOK_MICROS, this::look);
     for (String name : world.replicaNames()) {
       if (isThere(name) && !world.machine(name).isPaused()) {
         hear(name);

@@ -183,7 +183,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     me = openDisk.recovered().me();
     probe.opened(me, openDisk.recovered());
     probe.shows(me, openDisk.lists());
-    WatchedDisk watched = new WatchedDisk(openDisk, probe, crashPoint);
+    WatchedDisk watched = new WatchedDisk(me, openDisk, probe, crashPoint);
     core =
         new ReplicaManager(
             settings, openDisk.recovered(), watched.value(), openDisk.executedOperations());

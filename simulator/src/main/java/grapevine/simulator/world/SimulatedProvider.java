@@ -107,7 +107,7 @@ public final class SimulatedProvider {
     boolean isLost = dice.chance(mishaps / 2);
     boolean isAnswered = !isLost && delay < timeoutMicros && !dice.chance(mishaps);
     if (!isAnswered) {
-      world.timeline().after(timeoutMicros, () -> whenDone.accept(silence()));
+      world.after(timeoutMicros, () -> whenDone.accept(silence()));
     }
     if (!isLost) {
       after(
@@ -146,17 +146,13 @@ public final class SimulatedProvider {
     model.nextWrite(mishap);
     try {
       Object answer = call.body().at(model);
-      world.trace.note(world.timeline().nowMicros(), "bank", "answers " + call + ":", answer);
+      world.note("bank", "answers " + call + ":", answer);
       if (call.refund() != null) {
         endLater((Statement) answer, call.refund());
       }
       return answer;
     } catch (PaymentProvider.Failure failure) {
-      world.trace.note(
-          world.timeline().nowMicros(),
-          "bank",
-          "fails " + call + ":",
-          mishap + " " + failure.getMessage());
+      world.note("bank", "fails " + call + ":", mishap + " " + failure.getMessage());
       if (!failure.isRefusal() && mishap == Mishap.NONE) {
         reached.accept(Mark.STORED_ERROR_REPEATED);
       }
@@ -189,29 +185,25 @@ public final class SimulatedProvider {
   }
 
   private void standStillLater() {
-    world
-        .timeline()
-        .after(
-            dice.around(STILL_EVERY_MICROS),
-            () -> {
-              if (mishaps > 0) {
-                reached.accept(Mark.PROVIDER_STOOD_STILL);
-                stillUntilMicros = world.timeline().nowMicros() + dice.around(LATE_MICROS);
-                standStillLater();
-              }
-            });
+    world.after(
+        dice.around(STILL_EVERY_MICROS),
+        () -> {
+          if (mishaps > 0) {
+            reached.accept(Mark.PROVIDER_STOOD_STILL);
+            stillUntilMicros = world.timeline().nowMicros() + dice.around(LATE_MICROS);
+            standStillLater();
+          }
+        });
   }
 
   private void after(long delayMicros, Runnable action) {
     underWay++;
-    world
-        .timeline()
-        .after(
-            delayMicros,
-            () -> {
-              underWay--;
-              action.run();
-            });
+    world.after(
+        delayMicros,
+        () -> {
+          underWay--;
+          action.run();
+        });
   }
 
   private static PaymentProvider.Failure silence() {

@@ -9,13 +9,8 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
 
-/** Sends the messages of all machines over the world.network(). */
-final class Transport {
-  private final World world;
-
-  Transport(World world) {
-    this.world = world;
-  }
+/** Sends the messages of all machines over the network. */
+record Transport(World world) {
 
   void gossip(String from, Effect.Send send) {
     Gossip gossip = send.gossip();
@@ -82,8 +77,7 @@ final class Transport {
           if (connection != 0 && connection == link.connection()) {
             message.arrival().run();
           } else {
-            world.trace.note(
-                world.timeline().nowMicros(),
+            world.note(
                 message.to(),
                 "does not get this, because its connection to " + message.from() + " ended:",
                 message.body());

@@ -14,19 +14,7 @@ import grapevine.simulator.disk.OpenDisk;
 import java.util.List;
 
 /** A disk that reports every write to the probes, and where a crash may strike before each one. */
-final class WatchedDisk {
-  private final MemberId me;
-  private final OpenDisk disk;
-  private final Probe probe;
-  private final CrashPoint crashPoint;
-
-  WatchedDisk(OpenDisk disk, Probe probe, CrashPoint crashPoint) {
-    this.me = disk.recovered().me();
-    this.disk = disk;
-    this.probe = probe;
-    this.crashPoint = crashPoint;
-  }
-
+record WatchedDisk(MemberId me, OpenDisk disk, Probe probe, CrashPoint crashPoint) {
   Journal journal() {
     return new WatchedJournal(disk.journal());
   }

@@ -1,5 +1,7 @@
 package grapevine.simulator.world;
 
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A whole cluster in virtual time: replica managers, front ends, their links, and the network
@@ -18,7 +21,7 @@ import java.util.function.Function;
  */
 public final class World implements AutoCloseable {
   private final Timeline timeline = new Timeline();
-  final Trace trace;
+  private final Trace trace;
   private final Network network;
   private final WorldSettings settings;
   private final TreeMap<String, Disk> disks = new TreeMap<>();
@@ -118,6 +121,14 @@ public final class World implements AutoCloseable {
     return timeline;
   }
 
+  public void after(long delayMicros, Runnable action) {
+    timeline.after(delayMicros, action);
+  }
+
+  void note(String who, String verb, Object what) {
+    trace.note(timeline.nowMicros(), who, verb, what);
+  }
+
   public Network network() {
     return network;
   }
@@ -136,6 +147,10 @@ public final class World implements AutoCloseable {
 
   public List<String> machineNames() {
     return machines().stream().map(machine -> machine.name).toList();
+  }
+
+  public void startAll() {
+    machineNames().forEach(this::start);
   }
 
   /** Starts a machine if it is not running. */
@@ -228,6 +243,17 @@ public final class World implements AutoCloseable {
       }
     }
     return states;
+  }
+
+  /** Reads the committed state of each replica manager that has one. */
+  public <T> Stream<T> readAll(CommittedStates.Reading<T> reading) {
+    return replicas.values().stream().flatMap(replica -> replica.read(reading).stream());
+  }
+
+  /** Whether all replica managers run, and know that the cluster has this feature level (R26). */
+  public boolean isKnownToAll(int level) {
+    return readAll(CommittedState::level).filter(known -> known >= level).count()
+        == replicas.size();
   }
 
   @Override

@@ -5,7 +5,7 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingLeft;
-import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.ErasureWorkload;
 import grapevine.simulator.disk.Disk;
@@ -14,12 +14,10 @@ import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Erasers;
 import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.Faults;
-import grapevine.simulator.world.Releases;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
-import grapevine.simulator.world.WorldSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
@@ -35,20 +33,14 @@ final class ErasureSimulation {
 
   private static final double EXILE_RUNS = 0.4;
 
-  private final long seed;
   private final Dice dice;
-  private final World world;
+  private final FaultyWorld cluster;
   private final NothingLeft checker;
-  private final Erasers erasers;
-  private final ErasureWorkload people;
-  private final Faults faults;
   private final Marks marks = new Marks();
   private final boolean isNoDiskLost;
 
   private ErasureSimulation(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
-    this.seed = seed;
     this.dice = new Dice(seed).fork("erasures");
-    WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
     EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
     // Erasures need the newest feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);
@@ -57,16 +49,8 @@ final class ErasureSimulation {
     kinds.removeIf(kind -> !dice.chance(kept));
     this.isNoDiskLost = !kinds.contains(FaultKind.DISK_LOSS);
     this.checker = new NothingLeft(this::isResubmitting, this::reached);
-    Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
-    Releases releases = new Releases(checkers, dice.fork("releases"), false);
-    Probes probes = new Probes(List.of(checkers, checker, SameAsScan.afterStartsOnly()));
-    this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
-    releases.begin(world);
-    WallClock clock = new WallClock(dice.pick(List.of(20, 100)));
-    clock.follow(world.timeline());
-    this.erasers = new Erasers(world, clock, checker::purged, this::reached);
-    this.people = new ErasureWorkload(world, clock, checker, this::reached, dice.fork("people"));
-    this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
+    List<Probe> probes = List.of(checker, SameAsScan.afterStartsOnly());
+    this.cluster = FaultyWorld.of(dice, kinds, probes, newDisk, trace);
   }
 
   /**
@@ -74,19 +58,24 @@ final class ErasureSimulation {
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
     ErasureSimulation simulation = new ErasureSimulation(seed, newDisk, trace);
-    World world = simulation.world;
-    try (world) {
-      return simulation.run();
+    try (simulation.cluster) {
+      return simulation.run(seed);
     }
   }
 
-  private Simulation.Result run() {
+  private Simulation.Result run(long seed) {
+    World world = cluster.world();
+    Faults faults = cluster.faults();
+    WallClock clock = new WallClock(dice.pick(List.of(20, 100)));
+    clock.follow(world.timeline());
+    ErasureWorkload people =
+        new ErasureWorkload(world, clock, checker, this::reached, dice.fork("people"));
     Waits waits = new Waits(world);
     reached(Mark.ERASURE_RUN);
     world.startAll();
     waits.runUntil(
         () -> world.isKnownToAll(FeatureLevel.SIXTH), REST_MICROS, "no-rise", world::states);
-    erasers.begin();
+    new Erasers(world, clock, checker::purged, this::reached).begin();
     people.begin();
     faults.begin();
     long loadMicros = dice.between(2 * Timeline.SECOND, 4 * Timeline.SECOND);
@@ -104,17 +93,11 @@ final class ErasureSimulation {
     people.inspect();
     checker.inspect(
         world.states().values().stream().map(ReplicaReport::member).toList(), isNoDiskLost);
-    return new Simulation.Result(
-        seed,
-        world.timeline().nowMicros(),
-        world.timeline().planned(),
-        new HistoryChecker().counts(),
-        faults.applied(),
-        marks);
+    return cluster.result(seed, new HistoryChecker(), marks);
   }
 
   private boolean isResubmitting(MemberId member) {
-    return !world.replica(member.name()).hasHandedIn();
+    return !cluster.world().replica(member.name()).hasHandedIn();
   }
 
   private void reached(Mark mark) {

@@ -1,7 +1,7 @@
 package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
-import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.ReasonsOnTwoDisks;
 import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.PaymentWorkload;
@@ -10,12 +10,10 @@ import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.Faults;
-import grapevine.simulator.world.Releases;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
-import grapevine.simulator.world.WorldSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
@@ -35,49 +33,43 @@ final class PaymentSimulation {
    */
   private static final long REST_MICROS = 60 * Timeline.SECOND;
 
-  private final long seed;
-  private final World world;
-  private final PaymentWorkload payments;
-  private final Faults faults;
-  private final Marks marks = new Marks();
-  private final long loadMicros;
-
-  private PaymentSimulation(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
-    Dice dice = new Dice(seed).fork("payments");
-    WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
-    EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
-    // Payments need the newest feature level, and most upgrades end only after the load.
-    kinds.remove(FaultKind.OTHER_RELEASE);
-    WallClock clock = new WallClock(dice.fork("clock").pick(List.of(20, 50, 100)));
-    ReasonsOnTwoDisks reasons = new ReasonsOnTwoDisks(clock::latestMillis);
-    Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
-    Releases releases = new Releases(checkers, dice.fork("releases"), false);
-    Probes probes = new Probes(List.of(checkers, reasons, new SameAsScan((before, after) -> {})));
-    this.seed = seed;
-    this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
-    releases.begin(world);
-    boolean isOneDiskEnough =
-        !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
-    this.payments =
-        new PaymentWorkload(
-            world,
-            clock,
-            reasons::require,
-            reasons::requireEvent,
-            dice.fork("people"),
-            isOneDiskEnough);
-    this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
-    this.loadMicros = dice.fork("length").between(4, 8) * Timeline.SECOND;
-  }
+  private PaymentSimulation() {}
 
   /**
    * @throws InvariantViolated a promise was broken
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
-    PaymentSimulation simulation = new PaymentSimulation(seed, newDisk, trace);
-    World world = simulation.world;
-    try (world) {
-      return simulation.run();
+    Dice dice = new Dice(seed).fork("payments");
+    EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
+    // Payments need the newest feature level, and most upgrades end only after the load.
+    kinds.remove(FaultKind.OTHER_RELEASE);
+    WallClock clock = new WallClock(dice.fork("clock").pick(List.of(20, 50, 100)));
+    ReasonsOnTwoDisks reasons = new ReasonsOnTwoDisks(clock::latestMillis);
+    List<Probe> probes = List.of(reasons, new SameAsScan((before, after) -> {}));
+    try (FaultyWorld cluster = FaultyWorld.of(dice, kinds, probes, newDisk, trace)) {
+      World world = cluster.world();
+      Faults faults = cluster.faults();
+      PaymentWorkload payments =
+          new PaymentWorkload(
+              world,
+              clock,
+              reasons::require,
+              reasons::requireEvent,
+              dice.fork("people"),
+              faults.isOneDiskEnough());
+      world.startAll();
+      payments.begin();
+      // The first payments are under way when the first fault strikes.
+      world.timeline().runFor(2 * Timeline.SECOND);
+      faults.begin();
+      world.timeline().runFor(dice.fork("length").between(4, 8) * Timeline.SECOND);
+      faults.heal();
+      world.timeline().runFor(LONGER_MICROS);
+      bringToRest(world, payments);
+      payments.inspect();
+      Marks marks = new Marks();
+      payments.marks().forEach(marks::add);
+      return cluster.result(seed, new HistoryChecker(), marks);
     }
   }
 
@@ -91,26 +83,5 @@ final class PaymentSimulation {
         "payments-stuck",
         () -> payments.unrest().orElse(world.states().toString()));
     payments.close();
-  }
-
-  private Simulation.Result run() {
-    world.startAll();
-    payments.begin();
-    // The first payments are under way when the first fault strikes.
-    world.timeline().runFor(2 * Timeline.SECOND);
-    faults.begin();
-    world.timeline().runFor(loadMicros);
-    faults.heal();
-    world.timeline().runFor(LONGER_MICROS);
-    bringToRest(world, payments);
-    payments.inspect();
-    payments.marks().forEach(marks::add);
-    return new Simulation.Result(
-        seed,
-        world.timeline().nowMicros(),
-        world.timeline().planned(),
-        new HistoryChecker().counts(),
-        faults.applied(),
-        marks);
   }
 }

@@ -5,7 +5,7 @@ import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.check.OfficeModel;
-import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.FeatureWorkloads;
 import grapevine.simulator.client.NameWorkload;
@@ -20,7 +20,6 @@ import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.Faults;
 import grapevine.simulator.world.LinkObserver;
 import grapevine.simulator.world.Network;
-import grapevine.simulator.world.Releases;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.World;
@@ -89,14 +88,12 @@ public final class Simulation {
   /** The share of runs with telephone orders, own drivers and an office. They cost time. */
   private static final double RESTAURANT_RUNS = 1.0 / 3;
 
-  private final long seed;
   private final World world;
   private final Waits waits;
   private final OrderWorkload orders;
   private final NameWorkload names;
   private final FeatureWorkloads features;
-  private final Releases releases;
-  private final Faults faults;
+  private final FaultyWorld cluster;
   private final HistoryChecker history = new HistoryChecker();
   private final Marks marks = new Marks();
   private final long loadMicros;
@@ -113,8 +110,6 @@ public final class Simulation {
 
   private Simulation(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
     Dice dice = new Dice(seed);
-    WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
-    this.seed = seed;
     EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
     Dice restaurants = dice.fork("restaurant run");
     boolean isRestaurantRun = restaurants.chance(RESTAURANT_RUNS);
@@ -123,25 +118,17 @@ public final class Simulation {
       // Restaurants need the newest feature level, and most upgrades end only after the load.
       kinds.remove(FaultKind.OTHER_RELEASE);
     }
-    Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
-    boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
-    this.releases = new Releases(checkers, dice.fork("releases"), isMixed);
     NothingOversold reservations = ReservationWorkload.newChecker();
     OfficeModel office = new OfficeModel();
-    Probes probes =
-        new Probes(
-            List.of(
-                checkers, reservations, office, new SameAsScan(marks::changed), marks, releases));
-    this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
+    List<Probe> probes = List.of(reservations, office, new SameAsScan(marks::changed), marks);
+    this.cluster = FaultyWorld.of(dice, kinds, probes, newDisk, trace);
+    this.world = cluster.world();
     this.waits = new Waits(world);
-    releases.begin(world);
     new LinkObserver(world).begin();
-    boolean isOneDiskEnough =
-        !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
+    boolean isOneDiskEnough = cluster.faults().isOneDiskEnough();
     this.orders =
         new OrderWorkload(
             world, dice.fork("workload"), isOneDiskEnough, isRestaurantRun, history::add);
-    this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
     this.fairWeatherClient =
         new SteadyClient("fair", world, dice.fork("fair weather"), this::requireFair);
     this.names = new NameWorkload(world, dice.fork("racers"));
@@ -156,10 +143,9 @@ public final class Simulation {
    */
   public static Result run(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
     Simulation simulation = new Simulation(seed, newDisk, trace);
-    World world = simulation.world;
-    try (world) {
+    try (simulation.cluster) {
       simulation.run();
-      return simulation.result();
+      return simulation.cluster.result(seed, simulation.history, simulation.marks);
     }
   }
 
@@ -169,9 +155,9 @@ public final class Simulation {
     orders.begin();
     names.begin();
     features.begin();
-    faults.begin();
+    cluster.faults().begin();
     world.timeline().runFor(loadMicros);
-    faults.heal();
+    cluster.faults().heal();
     final long healedMicros = world.timeline().nowMicros();
     orders.end();
     names.end();
@@ -180,7 +166,7 @@ public final class Simulation {
     runUntilIdle("a client got no answer");
     waits.runUntil(
         world.operator()::isIdle, MEMBERS_MICROS, "members-stuck", () -> world.states().values());
-    waits.runUntil(releases::isDone, RISE_MICROS, "no-rise", () -> releases);
+    waits.runUntil(cluster.releases()::isDone, RISE_MICROS, "no-rise", cluster::releases);
     waits.runUntil(
         waits::isEqual, CONVERGENCE_MICROS, "convergence", () -> world.states().values());
     orders.settle(() -> {});
@@ -202,16 +188,6 @@ public final class Simulation {
     features.marks(marks::add);
     history.finish();
     names.inspect();
-  }
-
-  private Result result() {
-    return new Result(
-        seed,
-        world.timeline().nowMicros(),
-        world.timeline().planned(),
-        history.counts(),
-        faults.applied(),
-        marks);
   }
 
   private void runUntilIdle(String violation) {

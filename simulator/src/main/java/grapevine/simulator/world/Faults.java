@@ -47,6 +47,11 @@ public final class Faults {
     return kinds;
   }
 
+  /** Whether a write that only one disk has acknowledged cannot be lost in this run. */
+  public boolean isOneDiskEnough() {
+    return !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
+  }
+
   /** How often each kind struck. */
   public Map<FaultKind, Integer> applied() {
     return applied;

@@ -1,7 +1,6 @@
 package grapevine.simulator.check;
 
 import grapevine.protocol.CallId;
-import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.PendingWrite;
@@ -21,17 +20,9 @@ public final class Acceptance extends Checker<Acceptance.Replica> {
 
   private final KnownMembers knownMembers;
 
-  /**
-   * @param founders number of founders, including those not met yet
-   */
-  public Acceptance(int founders) {
+  Acceptance(KnownMembers knownMembers) {
     super("acceptance", Replica::new);
-    this.knownMembers = new KnownMembers(founders);
-  }
-
-  @Override
-  public void opened(MemberId replica, DurableState recovered) {
-    knownMembers.opened(replica, recovered);
+    this.knownMembers = knownMembers;
   }
 
   @Override
@@ -56,7 +47,6 @@ public final class Acceptance extends Checker<Acceptance.Replica> {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    knownMembers.stepped(replica, after);
     Replica known = of(replica);
     for (LogRecord record : known.stampedInStep) {
       Token prev = knownMembers.clamp(replica, record.update().prev());

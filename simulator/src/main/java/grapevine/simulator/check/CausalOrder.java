@@ -1,6 +1,5 @@
 package grapevine.simulator.check;
 
-import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.PendingWrite;
@@ -22,17 +21,9 @@ public final class CausalOrder extends Checker<ReplicaModel> {
   private final KnownMembers knownMembers;
   private final Map<MemberId, List<LogRecord>> executedInStep = new TreeMap<>();
 
-  /**
-   * @param founders number of founders, including those not met yet
-   */
-  public CausalOrder(int founders) {
+  CausalOrder(KnownMembers knownMembers) {
     super("causal-order", ReplicaModel::new);
-    this.knownMembers = new KnownMembers(founders);
-  }
-
-  @Override
-  public void opened(MemberId replica, DurableState recovered) {
-    knownMembers.opened(replica, recovered);
+    this.knownMembers = knownMembers;
   }
 
   @Override
@@ -57,7 +48,6 @@ public final class CausalOrder extends Checker<ReplicaModel> {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    knownMembers.stepped(replica, after);
     List<LogRecord> records = executedInStep.getOrDefault(replica, List.of());
     for (LogRecord record : records) {
       execute(replica, of(replica), record);

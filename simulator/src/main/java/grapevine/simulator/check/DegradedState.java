@@ -24,12 +24,9 @@ public final class DegradedState extends Checker<DegradedState.Replica> {
   private final KnownMembers knownMembers;
   private final boolean isOneTolerated;
 
-  /**
-   * @param members number of founders, including those not met yet
-   */
-  public DegradedState(int members, int tolerated) {
+  DegradedState(KnownMembers knownMembers, int tolerated) {
     super("degraded-state", Replica::new);
-    this.knownMembers = new KnownMembers(members);
+    this.knownMembers = knownMembers;
     this.isOneTolerated = tolerated == 1;
   }
 
@@ -37,16 +34,11 @@ public final class DegradedState extends Checker<DegradedState.Replica> {
   public void opened(MemberId replica, DurableState recovered) {
     Replica process = new Replica();
     replicas.put(replica, process);
-    knownMembers.opened(replica, recovered);
+    process.others = knownMembers.othersOf(replica);
     process.confirmed = recovered.replica().confirmed();
     recovered.log().stream()
         .filter(record -> record.origin().equals(replica))
         .forEach(process::logged);
-  }
-
-  @Override
-  public void joined(MemberId donor, MemberId replica) {
-    knownMembers.joined(replica);
   }
 
   @Override
@@ -73,12 +65,12 @@ public final class DegradedState extends Checker<DegradedState.Replica> {
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
     Replica process = replicas.get(replica);
-    int othersBefore = knownMembers.othersOf(replica);
-    knownMembers.stepped(replica, after);
+    int othersBefore = process.others;
+    process.others = knownMembers.othersOf(replica);
     // The list of members changed, so the replica manager may have been alone for part of the step.
-    boolean isChanged = knownMembers.othersOf(replica) != othersBefore;
+    boolean isChanged = process.others != othersBefore;
     process.links.keySet().removeIf(name -> !knownMembers.isIn(replica, name));
-    boolean isAlone = process.isAlone(knownMembers.othersOf(replica)) && !after.isStarting();
+    boolean isAlone = process.isAlone() && !after.isStarting();
     boolean must = isAlone || process.isOverdue();
     boolean mayStay = process.isDegraded && !process.isRaised && !process.waitingSince.isEmpty();
     // In a cluster that tolerates two losses, records of others may also wait for a disk.
@@ -101,6 +93,7 @@ public final class DegradedState extends Checker<DegradedState.Replica> {
     private final Map<String, Boolean> links = new TreeMap<>();
     // For each own record that no report has confirmed: the tick in which it was logged.
     private final TreeMap<Long, Long> waitingSince = new TreeMap<>();
+    private int others;
     private long ticks;
     private long confirmed;
     private boolean isRaised;
@@ -120,8 +113,8 @@ public final class DegradedState extends Checker<DegradedState.Replica> {
       }
     }
 
-    boolean isAlone(int peers) {
-      return links.size() == peers && !links.containsValue(true);
+    boolean isAlone() {
+      return links.size() == others && !links.containsValue(true);
     }
 
     boolean isOverdue() {

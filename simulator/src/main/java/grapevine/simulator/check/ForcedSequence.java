@@ -37,9 +37,9 @@ public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
   /**
    * @param tolerated how many other replica managers must hold everything a proposal depends on
    */
-  public ForcedSequence(int founders, int tolerated) {
+  ForcedSequence(KnownMembers knownMembers, int tolerated) {
     super("forced-sequence", Replica::new);
-    this.knownMembers = new KnownMembers(founders);
+    this.knownMembers = knownMembers;
     this.tolerated = tolerated;
   }
 
@@ -50,7 +50,6 @@ public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    knownMembers.opened(replica, recovered);
     of(replica).executed = recovered.replica().value();
     of(replica).commandsWaiting = 0;
   }
@@ -97,7 +96,6 @@ public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    knownMembers.stepped(replica, after);
     Replica known = of(replica);
     for (LogRecord record : known.decidedInStep) {
       VectorTimestamp prev = knownMembers.clamp(replica, record.update().prev()).vector();

@@ -18,14 +18,17 @@ import java.util.TreeSet;
 /**
  * The members as each replica manager knows them from the commands it has executed. Before the
  * first command all founders count, by name, even those not met yet. If a founder's disk was wiped,
- * the incarnation that held the records counts.
+ * the incarnation that held the records counts. It must get each event before the checkers that ask
+ * it.
  */
-final class KnownMembers {
+final class KnownMembers implements Probe {
   private final int founders;
   private final Map<MemberId, View> views = new TreeMap<>();
   private final Set<String> joined = new TreeSet<>();
 
-  private record View(List<Member> members, long forced) {}
+  private record View(List<Member> members, long forced) {
+    static final View NONE = new View(List.of(), 0);
+  }
 
   /**
    * @param founders number of founders, including those not met yet
@@ -34,22 +37,25 @@ final class KnownMembers {
     this.founders = founders;
   }
 
-  void opened(MemberId replica, DurableState recovered) {
+  @Override
+  public void opened(MemberId replica, DurableState recovered) {
     views.put(replica, new View(recovered.members(), recovered.replica().value().forced()));
   }
 
-  void joined(MemberId replica) {
+  @Override
+  public void joined(MemberId donor, MemberId replica) {
     joined.add(replica.name());
   }
 
-  void stepped(MemberId replica, ReplicaReport after) {
+  @Override
+  public void stepped(MemberId replica, ReplicaReport after) {
     views.put(replica, new View(after.members(), after.valueTimestamp().forced()));
   }
 
   /** Returns the number of other members. */
   int othersOf(MemberId replica) {
-    View view = views.get(replica);
-    return view == null || view.forced == 0
+    View view = views.getOrDefault(replica, View.NONE);
+    return view.forced == 0
         ? founders - 1
         : (int)
             view.members.stream()
@@ -62,8 +68,8 @@ final class KnownMembers {
    * which make no records yet.
    */
   boolean areAll(MemberId replica, Set<MemberId> some, boolean isJoiningToo) {
-    View view = views.get(replica);
-    if (view == null || view.forced == 0) {
+    View view = views.getOrDefault(replica, View.NONE);
+    if (view.forced == 0) {
       Set<String> names = new TreeSet<>();
       some.forEach(member -> names.add(member.name()));
       return names.size() >= founders;
@@ -75,20 +81,19 @@ final class KnownMembers {
 
   /** Whether a replica manager accepts messages of this sender, because it knows it as a member. */
   boolean listensTo(MemberId replica, MemberId sender) {
-    View view = views.get(replica);
-    List<Member> members = view == null ? List.of() : view.members;
-    boolean isMet = members.stream().anyMatch(member -> member.id().equals(sender));
+    View view = views.getOrDefault(replica, View.NONE);
+    boolean isMet = view.members.stream().anyMatch(member -> member.id().equals(sender));
     return isMet
-        ? members.stream().anyMatch(member -> member.id().equals(sender) && member.isIn())
-        : (view == null || view.forced == 0) && !joined.contains(sender.name());
+        ? view.members.stream().anyMatch(member -> member.id().equals(sender) && member.isIn())
+        : view.forced == 0 && !joined.contains(sender.name());
   }
 
   boolean isIn(MemberId replica, String name) {
-    View view = views.get(replica);
-    List<Member> members = view == null ? List.of() : view.members;
-    boolean isFounder = (view == null || view.forced == 0) && !joined.contains(name);
+    View view = views.getOrDefault(replica, View.NONE);
+    boolean isFounder = view.forced == 0 && !joined.contains(name);
     return isFounder
-        || members.stream().anyMatch(member -> member.isIn() && member.id().name().equals(name));
+        || view.members.stream()
+            .anyMatch(member -> member.isIn() && member.id().name().equals(name));
   }
 
   /** Whether a replica manager has executed the retirement of another. */
@@ -124,8 +129,8 @@ final class KnownMembers {
 
   private Map<MemberId, Long> cuts(MemberId replica) {
     Map<MemberId, Long> cuts = new TreeMap<>();
-    View view = views.get(replica);
-    if (view != null && view.forced > 0) {
+    View view = views.getOrDefault(replica, View.NONE);
+    if (view.forced > 0) {
       view.members.stream()
           .filter(member -> member.state() == Member.State.RETIRED)
           .forEach(member -> cuts.put(member.id(), member.cut()));

@@ -26,27 +26,29 @@ public record Probes(List<Probe> probes) implements Probe {
    * @param tolerated how many disks may be lost at once
    */
   public static Probes all(int members, int tolerated) {
+    KnownMembers known = new KnownMembers(members);
     return new Probes(
         List.of(
+            known,
             new OneBody(),
             new GaplessPrefix(),
-            new CausalOrder(members),
+            new CausalOrder(known),
             new AppliedOnce(),
             new OutputRule(),
             new SameDigest(),
             new VisibleAtTwo(tolerated + 1),
-            new Truncation(members),
+            new Truncation(known),
             new NoDivergence(),
             new CallDeadlines(),
             new TrueDurability(),
             new LamportOrder(),
-            new Settled(members),
+            new Settled(known),
             new SavedNeverFalls(),
-            new StartUp(members),
-            new DegradedState(members, tolerated),
+            new StartUp(known),
+            new DegradedState(known, tolerated),
             new OneInFlight(),
-            new Acceptance(members),
-            new ForcedSequence(members, tolerated),
+            new Acceptance(known),
+            new ForcedSequence(known, tolerated),
             new AskedInTime(),
             new NothingLost(),
             new NothingMisread()));
@@ -57,16 +59,18 @@ public record Probes(List<Probe> probes) implements Probe {
    * know what was executed before.
    */
   public static Probes sinceRestore(int members, int tolerated) {
+    KnownMembers known = new KnownMembers(members);
     return new Probes(
         List.of(
+            known,
             new OneBody(),
             new AppliedOnce(),
             new SameDigest(),
             new NoDivergence(),
             new CallDeadlines(),
             new SavedNeverFalls(),
-            new StartUp(members),
-            new DegradedState(members, tolerated),
+            new StartUp(known),
+            new DegradedState(known, tolerated),
             new OneInFlight(),
             new AskedInTime(),
             new NothingLost()));

@@ -19,17 +19,13 @@ public final class Settled extends Checker<Settled.Replica> {
 
   private final KnownMembers knownMembers;
 
-  /**
-   * @param members number of founders, including those not met yet
-   */
-  public Settled(int members) {
+  Settled(KnownMembers knownMembers) {
     super("settled", Replica::new);
-    this.knownMembers = new KnownMembers(members);
+    this.knownMembers = knownMembers;
   }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    knownMembers.opened(replica, recovered);
     of(replica).executedBefore = recovered.replica().value();
   }
 
@@ -54,7 +50,6 @@ public final class Settled extends Checker<Settled.Replica> {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    knownMembers.stepped(replica, after);
     of(replica).executedBefore = after.valueTimestamp();
   }
 

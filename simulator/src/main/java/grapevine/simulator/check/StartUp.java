@@ -1,6 +1,5 @@
 package grapevine.simulator.check;
 
-import grapevine.protocol.DurableState;
 import grapevine.protocol.Gossip;
 import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;
@@ -23,22 +22,13 @@ public final class StartUp extends Checker<StartUp.Replica> {
 
   private final KnownMembers knownMembers;
 
-  /**
-   * @param members number of founders, including those not met yet
-   */
-  public StartUp(int members) {
+  StartUp(KnownMembers knownMembers) {
     super("start-up", Replica::new);
-    this.knownMembers = new KnownMembers(members);
-  }
-
-  @Override
-  public void opened(MemberId replica, DurableState recovered) {
-    knownMembers.opened(replica, recovered);
+    this.knownMembers = knownMembers;
   }
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    knownMembers.stepped(replica, after);
     Replica process = of(replica);
     for (LogRecord record : process.stampedInStep) {
       requireHeard(replica, process, record);

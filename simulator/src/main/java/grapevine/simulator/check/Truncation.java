@@ -1,6 +1,5 @@
 package grapevine.simulator.check;
 
-import grapevine.protocol.DurableState;
 import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -18,17 +17,9 @@ public final class Truncation extends Checker<Truncation.Replica> {
 
   private final KnownMembers knownMembers;
 
-  /**
-   * @param members number of founders, including those not met yet
-   */
-  public Truncation(int members) {
+  Truncation(KnownMembers knownMembers) {
     super("truncation", Replica::new);
-    this.knownMembers = new KnownMembers(members);
-  }
-
-  @Override
-  public void opened(MemberId replica, DurableState recovered) {
-    knownMembers.opened(replica, recovered);
+    this.knownMembers = knownMembers;
   }
 
   @Override
@@ -71,7 +62,6 @@ public final class Truncation extends Checker<Truncation.Replica> {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    knownMembers.stepped(replica, after);
     Replica known = of(replica);
     VectorTimestamp floor = known.discardedInStep;
     if (!after.valueTimestamp().covers(floor)) {

@@ -5,6 +5,7 @@ import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static grapevine.simulator.check.ReplicaScript.pending;
 import static grapevine.simulator.check.ReplicaScript.record;
 import static grapevine.simulator.check.ReplicaScript.timestamp;
+import static grapevine.simulator.check.ReplicaScript.withFounders;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** R6: which writes an update has to wait for. */
 class AcceptanceTest {
-  private final ReplicaScript rm1 = new ReplicaScript(new Acceptance(3), "rm1").open();
+  private final ReplicaScript rm1 =
+      new ReplicaScript(withFounders(3, Acceptance::new), "rm1").open();
   private final LogRecord own = record("rm1", 1, 1);
   private final LogRecord others = record("rm2", 1, 2);
 

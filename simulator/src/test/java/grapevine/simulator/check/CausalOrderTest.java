@@ -5,6 +5,7 @@ import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static grapevine.simulator.check.ReplicaScript.pending;
 import static grapevine.simulator.check.ReplicaScript.record;
 import static grapevine.simulator.check.ReplicaScript.timestamp;
+import static grapevine.simulator.check.ReplicaScript.withFounders;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Invariant 18. */
 class CausalOrderTest {
-  private final ReplicaScript rm1 = new ReplicaScript(new CausalOrder(3), "rm1");
+  private final ReplicaScript rm1 = new ReplicaScript(withFounders(3, CausalOrder::new), "rm1");
   private final LogRecord cause = record("rm2", 1, 1);
   private final LogRecord reader = record("rm3", 1, 2, after(timestamp("rm2", 1)));
   private final LogRecord writer = record("rm3", 1, 3, pending(cause));

@@ -4,6 +4,7 @@ import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static grapevine.simulator.check.ReplicaScript.member;
 import static grapevine.simulator.check.ReplicaScript.record;
 import static grapevine.simulator.check.ReplicaScript.timestamp;
+import static grapevine.simulator.check.ReplicaScript.withFounders;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Gossip;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class DegradedStateTest {
   private static final int AFTER_TICKS = 50;
 
-  private final ReplicaScript rm1 = new ReplicaScript(new DegradedState(3, 1), "rm1").open();
+  private final ReplicaScript rm1 =
+      new ReplicaScript(withFounders(3, members -> new DegradedState(members, 1)), "rm1").open();
 
   /** Another member reports that its disk has this many of rm1's records. */
   private ReplicaScript confirm(int n) {

@@ -23,6 +23,7 @@ import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Sends the events of one replica manager to a checker. It keeps correct timestamps for these
@@ -238,5 +239,11 @@ final class ReplicaScript {
 
   static Token after(VectorTimestamp vector) {
     return new Token(vector, List.of(), 0);
+  }
+
+  /** A checker that asks who the members are, with what tells it. */
+  static Probe withFounders(int founders, Function<KnownMembers, Probe> checker) {
+    KnownMembers members = new KnownMembers(founders);
+    return new Probes(List.of(members, checker.apply(members)));
   }
 }

@@ -3,6 +3,7 @@ package grapevine.simulator.check;
 import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static grapevine.simulator.check.ReplicaScript.record;
 import static grapevine.simulator.check.ReplicaScript.timestamp;
+import static grapevine.simulator.check.ReplicaScript.withFounders;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SettledTest {
   private static final VectorTimestamp SETTLED = timestamp("rm1", 1);
 
-  private final Settled checker = new Settled(2);
+  private final Probe checker = withFounders(2, Settled::new);
   private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1").open();
   private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
   private final LogRecord placed = record("rm1", 1, 1);
@@ -80,7 +81,7 @@ class SettledTest {
 
   @Test
   void nothing_is_settled_before_every_member_was_met() {
-    ReplicaScript alone = new ReplicaScript(new Settled(2), "rm1").open();
+    ReplicaScript alone = new ReplicaScript(withFounders(2, Settled::new), "rm1").open();
     assertViolates("settled", () -> alone.append(placed).apply(placed).settle(SETTLED).commit());
   }
 

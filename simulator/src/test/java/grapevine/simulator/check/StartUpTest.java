@@ -3,6 +3,7 @@ package grapevine.simulator.check;
 import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static grapevine.simulator.check.ReplicaScript.member;
 import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.withFounders;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Gossip;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** R16: what a starting replica manager has to wait for. */
 class StartUpTest {
-  private final ReplicaScript rm1 = new ReplicaScript(new StartUp(3), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(withFounders(3, StartUp::new), "rm1").open();
 
   private void hear(Gossip.Kind kind, String sender) {
     VectorTimestamp nothing = VectorTimestamp.ZERO;

@@ -3,6 +3,7 @@ package grapevine.simulator.check;
 import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static grapevine.simulator.check.ReplicaScript.record;
 import static grapevine.simulator.check.ReplicaScript.timestamp;
+import static grapevine.simulator.check.ReplicaScript.withFounders;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class TruncationTest {
   private static final VectorTimestamp FLOOR = timestamp("rm1", 1);
 
-  private final Truncation checker = new Truncation(3);
+  private final Probe checker = withFounders(3, Truncation::new);
   private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1").open();
   private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
   private final ReplicaScript rm3 = new ReplicaScript(checker, "rm3").open();
@@ -54,7 +55,7 @@ class TruncationTest {
 
   @Test
   void nothing_is_discarded_before_every_member_was_met() {
-    ReplicaScript alone = new ReplicaScript(new Truncation(2), "rm1").open();
+    ReplicaScript alone = new ReplicaScript(withFounders(2, Truncation::new), "rm1").open();
     assertViolates("truncation", () -> alone.append(first).apply(first).discard(FLOOR).step());
   }
 

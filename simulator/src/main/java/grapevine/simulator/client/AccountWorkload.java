@@ -11,7 +11,6 @@ import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.accounts.GiveRestaurant;
-import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
@@ -36,7 +35,6 @@ import java.util.function.LongFunction;
  */
 final class AccountWorkload extends Workload {
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
-  private static final PasswordHash HASH = new PasswordHash("$argon2id$");
 
   private final SequentialClient self = client("registrar");
   private final List<Life> lives = new ArrayList<>();
@@ -98,7 +96,8 @@ final class AccountWorkload extends Workload {
 
   private static Operation account(String id, Life named, long atMillis) {
     UniqueName name = UniqueName.parse(named.name()).orElseThrow();
-    return new CreateAccount(id, name.shown(), name.key(), Role.RESTAURANT, HASH, null, atMillis);
+    return new CreateAccount(
+        id, name.shown(), name.key(), Role.RESTAURANT, PASSWORD, null, atMillis);
   }
 
   private void give(Life life) {

@@ -47,15 +47,18 @@ final class CollectingCook {
     this.dice = tablet.dice();
   }
 
+  static OrderQuery.ListInbox inbox(boolean isOpenOnly, int limit) {
+    return new OrderQuery.ListInbox(PaymentWorkload.RESTAURANT, COOK, isOpenOnly, limit, null);
+  }
+
   void look() {
     if (workload.isClosed()) {
       return;
     }
     boolean isOpenOnly = !dice.chance(0.1);
     tablet.check(
-        new OrderQuery.ListInbox(
-            PaymentWorkload.RESTAURANT, COOK, isOpenOnly, PaymentWorkload.ORDERS_MAX, null),
-        answer -> ((OrderQuery.FoundOrders) answer).page().items().forEach(this::see),
+        inbox(isOpenOnly, PaymentWorkload.ORDERS_MAX),
+        answer -> Workload.ordersIn(answer).forEach(this::see),
         () -> tablet.after(LOOK_MICROS, this::look));
   }
 

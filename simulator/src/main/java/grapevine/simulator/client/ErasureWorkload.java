@@ -1,15 +1,11 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Author;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Rights;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.erasure.AskErasure;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureTurns;
@@ -20,7 +16,6 @@ import grapevine.ordering.messages.Threads;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderMove;
-import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
@@ -40,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -50,18 +44,12 @@ import java.util.function.Consumer;
  * are erased. {@link NothingLeft} judges what is left.
  */
 public final class ErasureWorkload extends Workload {
-  static final String RESTAURANT = "pie-shop";
+  static final String RESTAURANT = PaymentWorkload.RESTAURANT;
   static final List<Long> PRICES_PENCE = List.of(400L, 410L);
 
   private static final int CUSTOMERS = 3;
   private static final long COOK_MICROS = 200 * Timeline.MILLI;
   private static final long ERASURE_MICROS = 1800 * Timeline.MILLI;
-  private static final Viewer COOK =
-      new Viewer(
-          "cook",
-          "cook",
-          Role.CUSTOMER,
-          new Rights(new TreeMap<>(Map.of(RESTAURANT, Job.COOK)), false));
 
   private final WallClock clock;
   private final NothingLeft checker;
@@ -107,10 +95,7 @@ public final class ErasureWorkload extends Workload {
   /** Every order has its price and its dish, whether it is erased or not. */
   @Override
   public void inspect() {
-    Answer all =
-        finalAnswer(new OrderQuery.ListInbox(RESTAURANT, COOK, false, Query.MAX_LIMIT, null));
-    List<Order> shown = ((OrderQuery.FoundOrders) all).page().items();
-    for (Order order : shown) {
+    for (Order order : ordersIn(finalAnswer(CollectingCook.inbox(false, Query.MAX_LIMIT)))) {
       if (!PRICES_PENCE.contains(order.totalPence())
           || !order.lines().get(0).name().equals("Pie")
           || !order.status().equals(orders.get(order.id()).move.to().publicName())) {
@@ -215,12 +200,8 @@ public final class ErasureWorkload extends Workload {
     }
     SequentialClient tablet = stranger();
     tablet.check(
-        new OrderQuery.ListInbox(RESTAURANT, COOK, true, Query.MAX_LIMIT, null),
-        found ->
-            ((OrderQuery.FoundOrders) found)
-                .page()
-                .items()
-                .forEach(order -> cook(orders.get(order.id()), tablet)),
+        CollectingCook.inbox(true, Query.MAX_LIMIT),
+        found -> ordersIn(found).forEach(order -> cook(orders.get(order.id()), tablet)),
         () -> {});
   }
 

@@ -202,8 +202,7 @@ final class HandOverWorkload extends Workload {
   private boolean isListed(String replica, String orderId, String carrier) {
     Answer list =
         answerOf(replica, new DeliveryQuery.ListClaimed(carrier, Query.MAX_LIMIT, null, AS_DRIVER));
-    return ((OrderQuery.FoundOrders) list)
-        .page().items().stream().anyMatch(order -> order.id().equals(orderId));
+    return ordersIn(list).stream().anyMatch(order -> order.id().equals(orderId));
   }
 
   @Override

@@ -5,8 +5,6 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
@@ -176,7 +174,7 @@ final class KitchenEditWorkload extends Workload {
   }
 
   private static Query<?> question() {
-    return new RestaurantQuery.GetKitchen(RESTAURANT, new Viewer("op", "op", Role.OPERATOR));
+    return new RestaurantQuery.GetKitchen(RESTAURANT, OPERATOR);
   }
 
   private void read(Owner owner) {

@@ -13,7 +13,6 @@ import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Link;
-import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetJob;
 import grapevine.ordering.accounts.UniqueName;
@@ -47,8 +46,6 @@ final class OfficeWorkload extends Workload {
 
   /** So few that a name is often taken. */
   private static final List<String> NAMES = List.of("Driver A", "Driver B", "Driver C", "Driver D");
-
-  private static final PasswordHash HASH = new PasswordHash("$argon2id$");
 
   private final OfficeModel model;
   private final List<SequentialClient> clerks = List.of(client("clerk 1"), client("clerk 2"));
@@ -98,7 +95,7 @@ final class OfficeWorkload extends Workload {
       case 8 ->
           new ChangePassword(
               account,
-              HASH,
+              PASSWORD,
               dice.between(Math.max(0, turn - 1), turn),
               turn == 0 ? OfficeModel.SESSION : "a later session");
       case 9 ->
@@ -112,7 +109,7 @@ final class OfficeWorkload extends Workload {
   private CreateAccount newAccount(SequentialClient clerk) {
     UniqueName name = UniqueName.parse(dice.pick(NAMES)).orElseThrow();
     return new CreateAccount(
-        "staff-" + keys, name.shown(), name.key(), Role.COURIER, HASH, null, clerk.nowMillis());
+        "staff-" + keys, name.shown(), name.key(), Role.COURIER, PASSWORD, null, clerk.nowMillis());
   }
 
   private Operation newLink(SequentialClient clerk, String account) {
@@ -138,7 +135,7 @@ final class OfficeWorkload extends Workload {
     IssueLink issued = dice.chance(0.8) ? links.get(links.size() - 1) : dice.pick(links);
     long now = clerk.nowMillis();
     if (issued.link().purpose() == Link.Purpose.RESET) {
-      return new UseLink(issued.linkId(), now, null, null, HASH);
+      return new UseLink(issued.linkId(), now, null, null, PASSWORD);
     }
     return dice.chance(0.5)
         ? new UseLink(issued.linkId(), now, newAccount(clerk), null, null)

@@ -8,7 +8,6 @@ import grapevine.ordering.Service;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.erasure.Scope;
@@ -36,7 +35,6 @@ import java.util.List;
  */
 final class PrivateCustomer {
   private static final long THINK_MICROS = 400 * Timeline.MILLI;
-  private static final PasswordHash PASSWORD = new PasswordHash("$argon2id$");
 
   /** Few enough that some forced orders are refused. */
   private static final VoucherUse VOUCHER_USE = new VoucherUse(2, null);
@@ -100,7 +98,7 @@ final class PrivateCustomer {
             unique.shown(),
             unique.key(),
             Role.CUSTOMER,
-            PASSWORD,
+            Workload.PASSWORD,
             self.name,
             workload.nowMillis());
     self.force(new Request(signUp, at -> create), result -> hasAccount = result.isPresent());

@@ -9,8 +9,6 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
-import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderMove;
@@ -41,7 +39,6 @@ import java.util.TreeMap;
  */
 final class QuarterWorkload extends Workload {
   private static final String RESTAURANT = "diner";
-  private static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
   private static final long EVENING = Quarter.of(1_700_010_000_000L);
   private static final int QUARTERS = 4;
@@ -297,7 +294,7 @@ final class QuarterWorkload extends Workload {
     TreeMap<String, Integer> orders = new TreeMap<>();
     OrderQuery.ListInbox all =
         new OrderQuery.ListInbox(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
-    for (Order order : ((OrderQuery.FoundOrders) finalAnswer(all)).page().items()) {
+    for (Order order : ordersIn(finalAnswer(all))) {
       requireRoom(
           Rfc3339.toMillis(order.wantedAt()), orders.merge(order.wantedAt(), 1, Integer::sum));
     }

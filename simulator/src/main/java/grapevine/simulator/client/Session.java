@@ -193,8 +193,9 @@ final class Session {
         placedOrders.stream().map(KnownOrder::orderId).toList(),
         Payload.of(Json.bytes(new OrderQuery.ListOrders(name, LIST_LIMIT, null))),
         answer ->
-            ((OrderQuery.FoundOrders) Json.read(answer.bytes(), Answer.class))
-                .page().items().stream().map(workload.attemptLog::seen).toList(),
+            Workload.ordersIn(Json.read(answer.bytes(), Answer.class)).stream()
+                .map(workload.attemptLog::seen)
+                .toList(),
         seen -> think());
   }
 

@@ -3,6 +3,10 @@ package grapevine.simulator.client;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.Payload;
@@ -18,6 +22,9 @@ import java.util.function.BiConsumer;
  * A group of people who deal with each other during the faults, and check the results afterwards.
  */
 public abstract class Workload {
+  static final PasswordHash PASSWORD = new PasswordHash("$argon2id$");
+  static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);
+
   final World world;
   final Dice dice;
   private final boolean isOneDiskEnough;
@@ -124,10 +131,14 @@ public abstract class Workload {
     return first;
   }
 
+  static List<Order> ordersIn(Answer list) {
+    return ((OrderQuery.FoundOrders) list).page().items();
+  }
+
   /** Leaves out the durability, because each replica manager knows about different disks. */
   private static Object comparable(Answer answer) {
-    if (answer instanceof OrderQuery.FoundOrders found) {
-      return found.page().items().stream().map(order -> order.seenAs(true, 0)).toList();
+    if (answer instanceof OrderQuery.FoundOrders) {
+      return ordersIn(answer).stream().map(order -> order.seenAs(true, 0)).toList();
     }
     return answer instanceof OrderQuery.FoundOrder found
         ? List.of(found.exactStatus(), found.order().totalPence(), found.order().events())

@@ -1,5 +1,6 @@
 package grapevine.simulator;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.history.HistoryCounts;
 import grapevine.simulator.world.FaultKind;
@@ -89,6 +90,8 @@ final class Campaign {
   }
 
   /**
+   * What {@code --json} prints. Scripts rely on the names.
+   *
    * @param belowFloor marks and faults that occurred too rarely, so that a campaign without
    *     violations would prove little
    */
@@ -96,8 +99,8 @@ final class Campaign {
       long seeds,
       long sqliteSeeds,
       List<Violation> violations,
-      Duration elapsed,
-      Duration virtual,
+      long elapsedMillis,
+      long virtualMillis,
       long events,
       long writes,
       long reads,
@@ -105,6 +108,7 @@ final class Campaign {
       Map<FaultKind, Long> faults,
       Map<Mark, Long> marks,
       List<String> belowFloor) {
+    @JsonIgnore
     boolean isGood() {
       return violations.isEmpty() && belowFloor.isEmpty();
     }
@@ -207,8 +211,8 @@ final class Campaign {
         seeds,
         sqliteSeeds,
         List.copyOf(violations),
-        elapsed(),
-        Duration.ofNanos(virtualMicros * 1000),
+        elapsed().toMillis(),
+        virtualMicros / 1000,
         events,
         writes,
         reads,

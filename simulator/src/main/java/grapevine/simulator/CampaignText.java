@@ -1,16 +1,14 @@
 package grapevine.simulator;
 
-import grapevine.common.Json;
 import grapevine.simulator.Campaign.Progress;
 import grapevine.simulator.Campaign.Result;
 import grapevine.simulator.Campaign.Violation;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Formats a campaign's result: as text of at most 80 columns, or as JSON. */
+/** Formats a campaign's result as text of at most 80 columns. */
 final class CampaignText {
   private static final int COLUMNS = 2;
 
@@ -34,7 +32,7 @@ final class CampaignText {
 
   static List<String> lines(Result result) {
     List<String> lines = new ArrayList<>();
-    double seconds = Math.max(0.001, result.elapsed().toMillis() / 1000.0);
+    double seconds = Math.max(0.001, result.elapsedMillis() / 1000.0);
     add(
         lines,
         "%,d seeds (%,d of them also on SQLite) in %.0f s, %.1f a second",
@@ -45,7 +43,7 @@ final class CampaignText {
     add(
         lines,
         "%.1f simulated hours, %,d events",
-        result.virtual().toMillis() / 3_600_000.0,
+        result.virtualMillis() / 3_600_000.0,
         result.events());
     // Runs with payments or erasures keep no history of reads and writes.
     if (result.writes() > 0) {
@@ -63,24 +61,6 @@ final class CampaignText {
     result.belowFloor().forEach(below -> lines.add("TOO RARE: " + below));
     add(lines, "%d seeds, %d violations", result.seeds(), result.violations().size());
     return lines;
-  }
-
-  /** The same as JSON for scripts, with durations in milliseconds. */
-  static String json(Result result) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("seeds", result.seeds());
-    fields.put("sqliteSeeds", result.sqliteSeeds());
-    fields.put("violations", result.violations());
-    fields.put("elapsedMillis", result.elapsed().toMillis());
-    fields.put("virtualMillis", result.virtual().toMillis());
-    fields.put("events", result.events());
-    fields.put("writes", result.writes());
-    fields.put("reads", result.reads());
-    fields.put("readsOfOthers", result.readsOfOthers());
-    fields.put("faults", result.faults());
-    fields.put("marks", result.marks());
-    fields.put("belowFloor", result.belowFloor());
-    return Json.text(fields);
   }
 
   private static void table(List<String> lines, Map<? extends Enum<?>, Long> counts) {

@@ -1,5 +1,6 @@
 package grapevine.simulator;
 
+import grapevine.common.Json;
 import grapevine.common.release.VersionText;
 import grapevine.simulator.diagram.Diagram;
 import grapevine.simulator.diagram.DiagramPage;
@@ -225,7 +226,7 @@ public final class SimulatorMain implements Callable<Integer> {
       explain(replay(violation.seed(), line -> {}), violation.what());
     }
     if (isJson) {
-      out().println(CampaignText.json(result));
+      out().println(Json.text(result));
     } else {
       CampaignText.lines(result).forEach(out()::println);
     }

@@ -2,9 +2,9 @@ package grapevine.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Json;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.world.FaultKind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -22,7 +22,7 @@ class CampaignTest {
 
     assertThat(done).containsExactly(1L, 2L, 3L, 4L);
     assertThat(result.seeds()).isEqualTo(4);
-    assertThat(result.virtual()).isGreaterThan(Duration.ofSeconds(4 * 4));
+    assertThat(result.virtualMillis()).isGreaterThan(4 * 4_000);
   }
 
   /** A campaign in which important events are too rare proves nothing, so it must fail. */
@@ -50,7 +50,7 @@ class CampaignTest {
 
     assertThat(result.isGood()).isFalse();
     assertThat(CampaignText.lines(result)).last().isEqualTo("300 seeds, 1 violations");
-    assertThat(CampaignText.json(result)).contains("\"violations\":[{\"seed\":3,");
+    assertThat(Json.text(result)).contains("\"violations\":[{\"seed\":3,");
   }
 
   @Test
@@ -71,8 +71,8 @@ class CampaignTest {
         300,
         15,
         violations,
-        Duration.ofSeconds(12),
-        Duration.ofHours(1),
+        12_000,
+        3_600_000,
         1_000_000,
         10_000,
         20_000,

@@ -1,16 +1,19 @@
 package grapevine.faults;
 
+import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What {@code grapevine check} and its other commands share: messages and exit codes. */
+/** What {@code grapevine check} and its other commands share: help, messages and exit codes. */
+@Command(mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false)
 abstract class CheckCommand implements Callable<Integer> {
   static final int WELL = 0;
   static final int WRONG = 1;

@@ -2,28 +2,20 @@ package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /** Waits until all replica managers are equal and hold nothing back, as each front end sees it. */
-final class Convergence {
+record Convergence(FrontEndCalls calls, Settings settings) {
   private static final String FORCED = "F";
   private static final long LOOK_EVERY_MILLIS = 100;
 
-  private final FrontEndCalls calls;
-
-  Convergence(FrontEndCalls calls) {
-    this.calls = calls;
-  }
-
   /** Returns how many milliseconds it took; empty after the time limit. */
-  Optional<Long> await(List<String> frontEnds, Duration limit) throws InterruptedException {
+  Optional<Long> await() throws InterruptedException {
     long began = System.nanoTime();
-    while (!isConvergedEverywhere(frontEnds)) {
-      if (System.nanoTime() - began > limit.toNanos()) {
+    while (!isConvergedEverywhere()) {
+      if (System.nanoTime() - began > settings.convergence().toNanos()) {
         return Optional.empty();
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -31,8 +23,8 @@ final class Convergence {
     return Optional.of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
   }
 
-  private boolean isConvergedEverywhere(List<String> frontEnds) throws InterruptedException {
-    for (String frontEnd : frontEnds) {
+  private boolean isConvergedEverywhere() throws InterruptedException {
+    for (String frontEnd : settings.frontEnds()) {
       if (!isConverged(calls.send(frontEnd, Call.get("/v1/cluster")))) {
         return false;
       }

@@ -1,6 +1,5 @@
 package grapevine.faults;
 
-import grapevine.common.release.VersionText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,9 +10,6 @@ import picocli.CommandLine.Option;
 /** The command {@code grapevine check erase}. */
 @Command(
     name = "grapevine check erase",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class,
-    sortOptions = false,
     description = {
       "Customers with marked names and phones order, and half of them ask to be erased. Then no "
           + "file may hold a mark of theirs, and the others must have lost nothing. It takes over "

@@ -212,7 +212,7 @@ final class EraseRun {
   }
 
   private void awaitEqual() throws InterruptedException {
-    if (new Convergence(calls).await(settings.frontEnds(), settings.convergence()).isEmpty()) {
+    if (new Convergence(calls, settings).await().isEmpty()) {
       findings.violation("the replica managers did not become equal in time");
     }
   }

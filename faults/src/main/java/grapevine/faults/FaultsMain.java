@@ -1,6 +1,5 @@
 package grapevine.faults;
 
-import grapevine.common.release.VersionText;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
@@ -15,9 +14,6 @@ import picocli.CommandLine.Option;
 /** The command {@code grapevine check}. */
 @Command(
     name = "grapevine check",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class,
-    sortOptions = false,
     description = {
       "Act as customers of a running cluster, record every answer, and read everything back at the "
           + "end, to find writes that were lost, done twice or shown out of sequence.",

@@ -1,6 +1,5 @@
 package grapevine.faults;
 
-import grapevine.common.release.VersionText;
 import grapevine.common.security.SecretFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +11,6 @@ import picocli.CommandLine.Option;
 /** The command {@code grapevine check pay}. */
 @Command(
     name = "grapevine check pay",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class,
-    sortOptions = false,
     description = {
       "Customers pay online, a kitchen cooks or refuses, and its owner refunds. At the end the "
           + "ledger of the stand-in for Stripe must agree with all that they were told. It takes "

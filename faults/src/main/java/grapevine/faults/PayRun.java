@@ -143,7 +143,7 @@ final class PayRun {
   }
 
   private void awaitEqual() throws InterruptedException {
-    if (new Convergence(calls).await(settings.frontEnds(), settings.convergence()).isEmpty()) {
+    if (new Convergence(calls, settings).await().isEmpty()) {
       violations.offer("the replica managers did not become equal in time");
     }
   }

@@ -1,6 +1,5 @@
 package grapevine.faults;
 
-import grapevine.common.release.VersionText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,9 +11,6 @@ import picocli.CommandLine.Option;
 /** The command {@code grapevine check race}. */
 @Command(
     name = "grapevine check race",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class,
-    sortOptions = false,
     description = {
       "Many clients race for one delivery, one name, ten portions of one dish and the last place of "
           + "a quarter of an hour. Exactly so many must win, all others must be refused, and a retry "

@@ -9,19 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads all orders back from every front end after the faults. */
-final class ReadBack {
+record ReadBack(FrontEndCalls calls, Duration patience, Findings findings) {
   private static final int PAGES_MAX = 1_000;
   private static final int TOKENS_MAX = 8;
-
-  private final FrontEndCalls calls;
-  private final Duration patience;
-  private final Findings findings;
-
-  ReadBack(FrontEndCalls calls, Duration patience, Findings findings) {
-    this.calls = calls;
-    this.patience = patience;
-    this.findings = findings;
-  }
 
   void read(List<Household> households, List<String> frontEnds) throws InterruptedException {
     for (String frontEnd : frontEnds) {

@@ -3,7 +3,6 @@ package grapevine.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
-import grapevine.common.release.VersionText;
 import grapevine.faults.requests.Caller;
 import grapevine.faults.requests.Traffic;
 import grapevine.faults.requests.TrafficReport;
@@ -17,9 +16,6 @@ import picocli.CommandLine.Option;
 /** The command {@code grapevine check requests}. */
 @Command(
     name = "grapevine check requests",
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class,
-    sortOptions = false,
     description = {
       "Send requests that are made from the contract, half of them with something wrong. Each must be "
           + "answered, and no answer may have a status from 500 on that the contract does not name.",

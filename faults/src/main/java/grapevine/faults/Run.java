@@ -44,8 +44,7 @@ final class Run {
       while (stage.get() != Stage.READ_BACK) {
         reportProgress();
       }
-      Optional<Long> converged =
-          new Convergence(calls).await(settings.frontEnds(), settings.convergence());
+      Optional<Long> converged = new Convergence(calls, settings).await();
       new ReadBack(calls, settings.patience(), findings)
           .read(households.all(), settings.readBack());
       households.all().forEach(Household::finish);

@@ -16,21 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds orders that the cluster accepts now, in the same way as a customer does. */
-final class Baskets {
+record Baskets(FrontEndApi api, String frontEnd, String postcode) {
   private static final int RESTAURANTS_MAX = 5;
   private static final int LINES = 2;
   private static final DeliverTo DELIVER_TO =
       new DeliverTo("A. Customer", "1 Palace Green", "Durham", "07700 900123");
-
-  private final FrontEndApi api;
-  private final String frontEnd;
-  private final String postcode;
-
-  Baskets(FrontEndApi api, String frontEnd, String postcode) {
-    this.api = api;
-    this.frontEnd = frontEnd;
-    this.postcode = postcode;
-  }
 
   /** Returns the request bodies of a few orders, each at another restaurant. */
   List<byte[]> bodies() {

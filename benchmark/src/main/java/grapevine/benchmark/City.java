@@ -9,8 +9,10 @@ import java.util.Random;
 /**
  * Makes up a city of restaurants around one postcode. A restaurant is always the same for the same
  * number.
+ *
+ * @param dishes how many each restaurant has
  */
-public final class City {
+public record City(int dishes) {
   static final String POSTCODE = "DH1 3LE";
   private static final double LATITUDE = 54.773;
   private static final double LONGITUDE = -1.576;
@@ -29,15 +31,6 @@ public final class City {
   };
   private static final List<String> CUISINES =
       List.of("pizza", "indian", "burger", "chinese", "thai", "japanese", "kebab", "vegan");
-
-  private final int dishes;
-
-  /**
-   * @param dishes how many each restaurant has
-   */
-  City(int dishes) {
-    this.dishes = dishes;
-  }
 
   byte[] profile(int number) {
     Random dice = new Random(number);

@@ -9,15 +9,9 @@ import java.util.List;
  * Finds the highest throughput of the cluster: runs closed loops, each with twice as many
  * connections as the one before, until the throughput stops rising.
  */
-final class PeakSearch {
+record PeakSearch(int connectionsMax) {
   private static final int CONNECTIONS_FIRST = 8;
   private static final double GAIN_LEAST = 1.03;
-
-  private final int connectionsMax;
-
-  PeakSearch(int connectionsMax) {
-    this.connectionsMax = connectionsMax;
-  }
 
   interface Step {
     StepResult run(int connections) throws IOException;

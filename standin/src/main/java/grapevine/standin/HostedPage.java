@@ -10,7 +10,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.util.StringUtil;
 
 /** The page on which a customer pretends to pay. It has no script, and asks for no card. */
-final class HostedPage {
+record HostedPage(Ledger ledger) {
   static final String PATH = "/pay/";
   private static final String FRAME = resource("page.html");
   private static final String BUTTONS =
@@ -20,12 +20,6 @@ final class HostedPage {
       <button name="card" value="declined">Pretend that my card is declined</button>
       </form>
       """;
-
-  private final Ledger ledger;
-
-  HostedPage(Ledger ledger) {
-    this.ledger = ledger;
-  }
 
   void handle(Exchange exchange) throws IOException {
     String id = exchange.path().substring(PATH.length());

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
@@ -43,44 +44,33 @@ final class StepTally {
   }
 
   void answered(RequestKind kind, Exchange exchange, HttpAnswer answer, long nowNanos) {
-    RequestTally ended = second(nowNanos);
-    if (ended != null && answer.isSuccess()) {
-      ended.good();
-      all.good();
-      kinds.get(kind).good();
-    }
-    RequestTally due = second(exchange.dueNanos());
-    if (due == null) {
-      return;
+    if (answer.isSuccess()) {
+      count(kind, nowNanos, RequestTally::good);
     }
     long micros = micros(nowNanos - exchange.dueNanos());
-    all.answered(answer, micros);
-    kinds.get(kind).answered(answer, micros);
-    lag.recordValue(micros(exchange.sentNanos() - exchange.dueNanos()));
-    due.answered(answer, micros);
+    if (count(kind, exchange.dueNanos(), tally -> tally.answered(answer, micros))) {
+      lag.recordValue(micros(exchange.sentNanos() - exchange.dueNanos()));
+    }
   }
 
   void failed(RequestKind kind, Exchange exchange, Failure failure) {
-    RequestTally due = second(exchange.dueNanos());
-    if (due != null) {
-      all.failed(failure);
-      kinds.get(kind).failed(failure);
-      due.failed(failure);
-    }
+    count(kind, exchange.dueNanos(), tally -> tally.failed(failure));
   }
 
   void notSent(RequestKind kind, Exchange exchange) {
-    RequestTally due = second(exchange.dueNanos());
-    if (due != null) {
-      all.notSent();
-      kinds.get(kind).notSent();
-      due.notSent();
-    }
+    count(kind, exchange.dueNanos(), RequestTally::notSent);
   }
 
-  private RequestTally second(long nanos) {
+  /** Counts in all three tallies. Returns false, and counts nothing, outside the measured time. */
+  private boolean count(RequestKind kind, long nanos, Consumer<RequestTally> event) {
     long second = Math.floorDiv(nanos - startNanos, NANOS_A_SECOND);
-    return second < 0 || second >= seconds.size() ? null : seconds.get((int) second);
+    boolean isMeasured = second >= 0 && second < seconds.size();
+    if (isMeasured) {
+      event.accept(all);
+      event.accept(kinds.get(kind));
+      event.accept(seconds.get((int) second));
+    }
+    return isMeasured;
   }
 
   private static long micros(long nanos) {

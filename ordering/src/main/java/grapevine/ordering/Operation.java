@@ -2,14 +2,13 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonTypeIdResolver;
-import grapevine.common.release.FeatureLevel;
 
 /**
  * An update of the replicated state. It contains all facts, such as prices, names and times. So
  * executing it needs no clock and no other process, and has the same result at every replica
  * manager.
  *
- * <p>Each operation has a constant {@link OperationType}, which its feature lists.
+ * <p>Each operation has an {@link OperationType}, which its feature lists.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.CUSTOM, property = "op")
 @JsonTypeIdResolver(OperationTypes.class)
@@ -20,9 +19,12 @@ public interface Operation {
     return "";
   }
 
-  /** The feature level that the cluster must have before this can be sent (R26). */
+  /**
+   * The feature level that the cluster must have before this can be sent (R26). Override it if that
+   * depends on the fields.
+   */
   default int level() {
-    return FeatureLevel.FIRST;
+    return OperationTypes.of(getClass()).level();
   }
 
   /** Empty if this is not about a customer. */

@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -11,14 +12,28 @@ import java.util.function.Function;
  *
  * @param name in the field {@code op} of its JSON
  * @param index where queries find its row. Empty if a field is missing that an index needs
+ * @param level the feature level that introduced the type (R26)
  */
 public record OperationType(
     String name,
     Class<? extends Operation> type,
     OperationKind kind,
-    Function<IndexedFields, Optional<IndexEntry>> index) {
+    Function<IndexedFields, Optional<IndexEntry>> index,
+    int level) {
+  public OperationType(
+      String name,
+      Class<? extends Operation> type,
+      OperationKind kind,
+      Function<IndexedFields, Optional<IndexEntry>> index) {
+    this(name, type, kind, index, FeatureLevel.FIRST);
+  }
+
   /** For an operation that leaves only facts, or whose row is found only by its call id. */
   public OperationType(String name, Class<? extends Operation> type) {
     this(name, type, OperationKind.IGNORED, fields -> Optional.empty());
+  }
+
+  public OperationType since(int firstLevel) {
+    return new OperationType(name, type, kind, index, firstLevel);
   }
 }

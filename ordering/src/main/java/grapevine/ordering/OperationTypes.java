@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.AccountOperations;
 import grapevine.ordering.cluster.ClusterOperations;
 import grapevine.ordering.contacts.ContactOperations;
@@ -51,14 +52,20 @@ public final class OperationTypes extends TypeIdResolverBase {
               ContactOperations.TYPES,
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
-              List.of(Tell.TYPE, SaveCursor.TYPE),
-              List.of(Recorded.TYPE, NoteExport.TYPE),
+              List.of(
+                  new OperationType("tell", Tell.class).since(FeatureLevel.SIXTH),
+                  new OperationType("save-cursor", SaveCursor.class).since(FeatureLevel.SEVENTH)),
+              List.of(
+                  new OperationType("recorded", Recorded.class),
+                  new OperationType("note-export", NoteExport.class).since(FeatureLevel.SIXTH)),
               MailOperations.TYPES,
               MessageOperations.TYPES,
               ErasureOperations.TYPES,
               List.of(WriteReview.TYPE, AnswerReview.TYPE),
               ClusterOperations.TYPES,
-              List.of(IssueVoucher.TYPE, EndVoucher.TYPE))
+              List.of(
+                  new OperationType("issue-voucher", IssueVoucher.class),
+                  new OperationType("end-voucher", EndVoucher.class).since(FeatureLevel.SIXTH)))
           .flatMap(List::stream)
           .toList();
 
@@ -73,6 +80,10 @@ public final class OperationTypes extends TypeIdResolverBase {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
+  static OperationType of(Class<?> type) {
+    return Objects.requireNonNull(BY_CLASS.get(type), "its feature does not list this operation");
+  }
+
   /** Returns {@link OperationKind#IGNORED} for an unknown number. */
   public static OperationKind kind(long number) {
     return KINDS.getOrDefault(number, OperationKind.IGNORED);
@@ -85,8 +96,7 @@ public final class OperationTypes extends TypeIdResolverBase {
 
   @Override
   public String idFromValueAndType(Object operation, Class<?> type) {
-    return Objects.requireNonNull(BY_CLASS.get(type), "its feature does not list this operation")
-        .name();
+    return of(type).name();
   }
 
   @Override

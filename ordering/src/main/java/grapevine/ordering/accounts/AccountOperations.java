@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
@@ -7,17 +8,17 @@ import java.util.List;
 public final class AccountOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          RegisterName.TYPE,
-          CreateAccount.TYPE,
-          DeleteAccount.TYPE,
-          GiveRestaurant.TYPE,
-          SetJob.TYPE,
-          ApproveCourier.TYPE,
-          ChangePassword.TYPE,
-          IssueLink.TYPE,
-          UseLink.TYPE,
-          EndResetLinks.TYPE,
-          EndSession.TYPE);
+          new OperationType("register-name", RegisterName.class),
+          new OperationType("create-account", CreateAccount.class),
+          new OperationType("delete-account", DeleteAccount.class),
+          new OperationType("give-restaurant", GiveRestaurant.class),
+          new OperationType("set-job", SetJob.class).since(FeatureLevel.SIXTH),
+          new OperationType("approve-courier", ApproveCourier.class).since(FeatureLevel.SIXTH),
+          new OperationType("change-password", ChangePassword.class).since(FeatureLevel.SIXTH),
+          new OperationType("issue-link", IssueLink.class).since(FeatureLevel.SIXTH),
+          new OperationType("use-link", UseLink.class).since(FeatureLevel.SIXTH),
+          new OperationType("end-reset-links", EndResetLinks.class).since(FeatureLevel.SEVENTH),
+          new OperationType("end-session", EndSession.class));
 
   private AccountOperations() {}
 }

@@ -1,24 +1,16 @@
 package grapevine.ordering.accounts;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.Optional;
 
 /** Forced: approves a courier for public deliveries, or withdraws the approval. */
 public record ApproveCourier(String accountId, boolean approved) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("approve-courier", ApproveCourier.class);
 
   public ApproveCourier {
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

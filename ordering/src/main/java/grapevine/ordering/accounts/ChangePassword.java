@@ -1,11 +1,9 @@
 package grapevine.ordering.accounts;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.Optional;
 
 /**
@@ -17,17 +15,11 @@ import java.util.Optional;
 public record ChangePassword(
     String accountId, PasswordHash passwordHash, int turn, String keptSession)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("change-password", ChangePassword.class);
 
   public ChangePassword {
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);
     Bounds.present("passwordHash", passwordHash);
     Bounds.optional("keptSession", keptSession, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -6,7 +6,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import grapevine.ordering.accounts.AccountFacts.GuestFact;
 import grapevine.ordering.accounts.AccountFacts.NameFact;
@@ -32,7 +31,6 @@ public record CreateAccount(
     long createdAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean approved)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("create-account", CreateAccount.class);
 
   public CreateAccount {
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);

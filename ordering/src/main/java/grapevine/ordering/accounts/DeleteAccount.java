@@ -4,13 +4,11 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import java.util.Optional;
 
 /** Forced: nobody can log in with the account any more. */
 public record DeleteAccount(String accountId, long atMillis) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("delete-account", DeleteAccount.class);
 
   public DeleteAccount {
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);

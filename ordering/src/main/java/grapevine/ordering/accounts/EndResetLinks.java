@@ -1,26 +1,18 @@
 package grapevine.ordering.accounts;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: ends all links that reset an account's password, because its e-mail address changes. The
  * address itself is set by a causal update, which a decision may not read (R23).
  */
 public record EndResetLinks(String accountId) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("end-reset-links", EndResetLinks.class);
 
   public EndResetLinks {
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SEVENTH;
   }
 
   @Override

@@ -2,11 +2,9 @@ package grapevine.ordering.accounts;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 
 /** Ends a session at logout. It is looked up by a call id that is derived from the session id. */
 public record EndSession(String sessionId, String accountId, long atMillis) implements Operation {
-  static final OperationType TYPE = new OperationType("end-session", EndSession.class);
 
   public EndSession {
     Bounds.required("sessionId", sessionId, Bounds.ID_CHARS);

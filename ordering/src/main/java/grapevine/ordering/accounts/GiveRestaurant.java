@@ -4,7 +4,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.OwnedFact;
 import grapevine.ordering.accounts.AccountFacts.OwnerFact;
 import java.util.Objects;
@@ -15,7 +14,6 @@ import java.util.Objects;
  * @param accountId the new owner; null if the restaurant has no owner from now on
  */
 public record GiveRestaurant(String restaurantId, String accountId) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("give-restaurant", GiveRestaurant.class);
 
   public GiveRestaurant {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

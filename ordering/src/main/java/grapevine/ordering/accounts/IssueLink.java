@@ -1,24 +1,16 @@
 package grapevine.ordering.accounts;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /** Forced: makes a link that works once. */
 public record IssueLink(String linkId, Link link) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("issue-link", IssueLink.class);
 
   public IssueLink {
     Bounds.required("linkId", linkId, Bounds.ID_CHARS);
     Bounds.present("link", link);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

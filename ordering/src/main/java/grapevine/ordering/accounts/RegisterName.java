@@ -5,7 +5,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.NameFact;
 import java.util.Optional;
 
@@ -18,7 +17,6 @@ import java.util.Optional;
  */
 public record RegisterName(NameKind kind, String name, String key, String owner)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("register-name", RegisterName.class);
 
   public RegisterName {
     if (kind == null) {

@@ -1,11 +1,9 @@
 package grapevine.ordering.accounts;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,16 +14,10 @@ import java.util.TreeSet;
  * @param job null to remove the account from the staff
  */
 public record SetJob(String restaurantId, String accountId, Job job) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("set-job", SetJob.class);
 
   public SetJob {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("accountId", accountId, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,12 +1,10 @@
 package grapevine.ordering.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +25,6 @@ public record UseLink(
     String accountId,
     PasswordHash passwordHash)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("use-link", UseLink.class);
 
   public UseLink {
     Bounds.required("linkId", linkId, Bounds.ID_CHARS);
@@ -35,11 +32,6 @@ public record UseLink(
       throw new IllegalArgumentException(
           "one of newAccount, accountId and passwordHash is required");
     }
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,12 +1,10 @@
 package grapevine.ordering.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: changes some of the {@link Settings}. Those that are null stay as they are.
@@ -26,7 +24,6 @@ public record ChangeSettings(
     String mailFrom,
     Integer retentionMonths)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
 
   public ChangeSettings {
     if (retentionMonths != null) {
@@ -55,11 +52,6 @@ public record ChangeSettings(
 
   public static ChangeSettings ofRetention(Integer months) {
     return new ChangeSettings(null, null, null, null, null, null, null, months);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,12 +1,18 @@
 package grapevine.ordering.cluster;
 
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.tls.ClusterTls;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
 /** The operations of this feature. */
 public final class ClusterOperations {
   public static final List<OperationType> TYPES =
-      List.of(RaiseLevel.TYPE, RetireProcess.TYPE, ChangeSettings.TYPE);
+      List.of(
+          new OperationType("raise-level", RaiseLevel.class),
+          new OperationType("retire-process", RetireProcess.class)
+              .since(ClusterTls.INVITATION_LEVEL),
+          new OperationType("change-settings", ChangeSettings.class).since(FeatureLevel.SIXTH));
 
   private ClusterOperations() {}
 }

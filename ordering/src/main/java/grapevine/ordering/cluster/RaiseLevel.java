@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.ClusterFacts.LevelFact;
 import grapevine.protocol.Update;
 
@@ -19,7 +18,6 @@ public record RaiseLevel(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean isNew,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths)
     implements ClusterOperation {
-  static final OperationType TYPE = new OperationType("raise-level", RaiseLevel.class);
 
   public RaiseLevel {
     if (to <= FeatureLevel.FIRST) {

@@ -1,11 +1,9 @@
 package grapevine.ordering.cluster;
 
-import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
 import grapevine.protocol.Update;
 
@@ -15,15 +13,9 @@ import grapevine.protocol.Update;
  */
 public record RetireProcess(ProcessIdentity.Role role, String name, long atMillis)
     implements ClusterOperation {
-  static final OperationType TYPE = new OperationType("retire-process", RetireProcess.class);
 
   public Update toUpdate() {
     return toUpdate("grapevine/retire-process/1");
-  }
-
-  @Override
-  public int level() {
-    return ClusterTls.INVITATION_LEVEL;
   }
 
   @Override

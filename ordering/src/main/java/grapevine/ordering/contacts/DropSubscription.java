@@ -1,13 +1,11 @@
 package grapevine.ordering.contacts;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: a push service has said that a subscription is gone. If its browser subscribes again
@@ -17,7 +15,6 @@ import grapevine.ordering.OperationType;
  */
 public record DropSubscription(String person, String id, long subscribedAtMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("drop-subscription", DropSubscription.class);
 
   public DropSubscription {
     Bounds.required("person", person, Bounds.ID_CHARS);
@@ -33,11 +30,6 @@ public record DropSubscription(String person, String id, long subscribedAtMillis
 
   static String key(String person, String id) {
     return ForcedFacts.key("subscription-dropped", person, id);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -21,16 +21,12 @@ public record SetAddress(String person, String id, SavedAddress address, long at
 
   public static final OperationKind KIND = new OperationKind(72, "address");
   static final OperationType TYPE =
-      new OperationType("set-address", SetAddress.class, KIND, SetAddress::index);
+      new OperationType("set-address", SetAddress.class, KIND, SetAddress::index)
+          .since(FeatureLevel.SIXTH);
 
   public SetAddress {
     Bounds.required("person", person, Bounds.ID_CHARS);
     Bounds.required("id", id, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

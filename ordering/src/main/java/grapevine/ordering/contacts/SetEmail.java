@@ -22,17 +22,13 @@ public record SetEmail(String person, String email, String sender, long atMillis
 
   public static final OperationKind KIND = new OperationKind(70, "email");
   static final OperationType TYPE =
-      new OperationType("set-email", SetEmail.class, KIND, SetEmail::index);
+      new OperationType("set-email", SetEmail.class, KIND, SetEmail::index)
+          .since(FeatureLevel.SIXTH);
 
   public SetEmail {
     Bounds.required("person", person, Bounds.ID_CHARS);
     Bounds.optional("email", email, CHARS_MAX);
     Bounds.optional("sender", sender, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

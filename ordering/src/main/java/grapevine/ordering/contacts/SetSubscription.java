@@ -28,7 +28,8 @@ public record SetSubscription(
 
   public static final OperationKind KIND = new OperationKind(71, "subscription");
   static final OperationType TYPE =
-      new OperationType("set-subscription", SetSubscription.class, KIND, SetSubscription::index);
+      new OperationType("set-subscription", SetSubscription.class, KIND, SetSubscription::index)
+          .since(FeatureLevel.SIXTH);
 
   public SetSubscription {
     Bounds.required("person", person, Bounds.ID_CHARS);
@@ -44,11 +45,6 @@ public record SetSubscription(
 
   public SetSubscription removed(long nowMillis) {
     return new SetSubscription(person, id, kind, restaurantId, null, nowMillis);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

@@ -5,14 +5,12 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.ClaimFact;
 import java.util.Optional;
 
 /** Forced: gives the delivery to this courier until the courier releases it. */
 public record ClaimDelivery(String orderId, String courier) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("claim-delivery", ClaimDelivery.class);
 
   public ClaimDelivery {
     CanonicalHash.requireOrderId(orderId);

@@ -5,14 +5,12 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.ClaimFact;
 import java.util.Optional;
 
 /** Forced: the courier gives the delivery back. */
 public record ReleaseDelivery(String orderId, String courier) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("release-delivery", ReleaseDelivery.class);
 
   public ReleaseDelivery {
     CanonicalHash.requireOrderId(orderId);

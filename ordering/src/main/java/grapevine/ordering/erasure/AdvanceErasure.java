@@ -1,11 +1,9 @@
 package grapevine.ordering.erasure;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.DeleteAccount;
 
 /**
@@ -14,15 +12,9 @@ import grapevine.ordering.accounts.DeleteAccount;
  * @param turn of {@link ErasureTurns}, as the member has read it
  */
 public record AdvanceErasure(String id, long turn, long atMillis) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("advance-erasure", AdvanceErasure.class);
 
   public AdvanceErasure {
     Bounds.required("id", id, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,24 +1,16 @@
 package grapevine.ordering.erasure;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /** Forced: begins an erasure. An id that is known changes nothing. */
 public record AskErasure(String id, Scope scope, long atMillis) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("ask-erasure", AskErasure.class);
 
   public AskErasure {
     Bounds.required("id", id, Bounds.ID_CHARS);
     Bounds.present("scope", scope);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

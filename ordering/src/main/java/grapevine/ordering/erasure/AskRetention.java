@@ -2,12 +2,10 @@ package grapevine.ordering.erasure;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.office.Deed;
 import grapevine.ordering.office.RecordEntry;
@@ -24,16 +22,10 @@ import java.util.TreeMap;
  * @param majority how many members are one
  */
 public record AskRetention(String member, long atMillis, int majority) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("ask-retention", AskRetention.class);
 
   public AskRetention {
     Bounds.required("member", member, Bounds.ID_CHARS);
     Bounds.number("majority", majority, 1, Integer.MAX_VALUE);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

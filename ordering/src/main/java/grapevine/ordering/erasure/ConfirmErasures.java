@@ -1,11 +1,9 @@
 package grapevine.ordering.erasure;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: a member says how far it has got with all erasures.
@@ -14,16 +12,10 @@ import grapevine.ordering.OperationType;
  */
 public record ConfirmErasures(String member, ErasureTurns.Confirmed confirmed)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("confirm-erasures", ConfirmErasures.class);
 
   public ConfirmErasures {
     Bounds.required("member", member, Bounds.ID_CHARS);
     Bounds.present("confirmed", confirmed);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

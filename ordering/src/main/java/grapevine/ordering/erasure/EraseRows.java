@@ -1,12 +1,10 @@
 package grapevine.ordering.erasure;
 
 import grapevine.common.Hash128;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.protocol.CallId;
 import java.util.List;
 
@@ -20,7 +18,6 @@ import java.util.List;
  */
 public record EraseRows(String id, long turn, List<Hash128> rows, int orders)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("erase-rows", EraseRows.class);
 
   /** Each member erases them in one step, during which it answers no call. */
   public static final int ROWS_MAX = 500;
@@ -28,11 +25,6 @@ public record EraseRows(String id, long turn, List<Hash128> rows, int orders)
   public EraseRows {
     Bounds.required("id", id, Bounds.ID_CHARS);
     rows = Bounds.list("rows", rows, ROWS_MAX);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

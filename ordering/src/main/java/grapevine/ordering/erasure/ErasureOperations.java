@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
@@ -7,11 +8,11 @@ import java.util.List;
 public final class ErasureOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          AskErasure.TYPE,
-          AskRetention.TYPE,
-          AdvanceErasure.TYPE,
-          EraseRows.TYPE,
-          ConfirmErasures.TYPE);
+          new OperationType("ask-erasure", AskErasure.class).since(FeatureLevel.SIXTH),
+          new OperationType("ask-retention", AskRetention.class).since(FeatureLevel.SIXTH),
+          new OperationType("advance-erasure", AdvanceErasure.class).since(FeatureLevel.SIXTH),
+          new OperationType("erase-rows", EraseRows.class).since(FeatureLevel.SIXTH),
+          new OperationType("confirm-erasures", ConfirmErasures.class).since(FeatureLevel.SIXTH));
 
   private ErasureOperations() {}
 }

@@ -1,12 +1,10 @@
 package grapevine.ordering.mail;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,18 +15,12 @@ import java.util.TreeMap;
  */
 public record AdmitMail(String taskId, String orderId, String occasion, Addressee to, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("admit-mail", AdmitMail.class);
 
   public AdmitMail {
     Bounds.required("taskId", taskId, Bounds.ID_CHARS);
     Bounds.required("orderId", orderId, Bounds.ID_CHARS);
     Bounds.required("occasion", occasion, Bounds.ID_CHARS);
     Bounds.present("to", to);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -6,7 +6,6 @@ import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.EndResetLinks;
 
@@ -16,16 +15,10 @@ import grapevine.ordering.accounts.EndResetLinks;
  */
 public record ConfirmAddress(String personId, MailKeys.Hashes hashes, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("confirm-address", ConfirmAddress.class);
 
   public ConfirmAddress {
     Bounds.required("personId", personId, Bounds.ID_CHARS);
     Bounds.present("hashes", hashes);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

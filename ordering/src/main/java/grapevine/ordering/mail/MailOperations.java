@@ -1,5 +1,6 @@
 package grapevine.ordering.mail;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
@@ -7,12 +8,12 @@ import java.util.List;
 public final class MailOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          AdmitMail.TYPE,
-          NoteKeptBack.TYPE,
-          RequestMail.TYPE,
-          RequestReset.TYPE,
-          ConfirmAddress.TYPE,
-          StopMail.TYPE);
+          new OperationType("admit-mail", AdmitMail.class).since(FeatureLevel.SIXTH),
+          new OperationType("note-kept-back", NoteKeptBack.class).since(FeatureLevel.SIXTH),
+          new OperationType("request-mail", RequestMail.class).since(FeatureLevel.SIXTH),
+          new OperationType("request-reset", RequestReset.class).since(FeatureLevel.SIXTH),
+          new OperationType("confirm-address", ConfirmAddress.class).since(FeatureLevel.SIXTH),
+          new OperationType("stop-mail", StopMail.class).since(FeatureLevel.SIXTH));
 
   private MailOperations() {}
 }

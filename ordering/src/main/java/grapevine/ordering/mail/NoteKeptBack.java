@@ -1,26 +1,18 @@
 package grapevine.ordering.mail;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /** Forced: notes why a mail has not gone, so that the person can be told. */
 public record NoteKeptBack(String personId, String address, Hindrance hindrance, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("note-kept-back", NoteKeptBack.class);
 
   public NoteKeptBack {
     Bounds.required("personId", personId, Bounds.ID_CHARS);
     Bounds.required("address", address, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,12 +1,10 @@
 package grapevine.ordering.mail;
 
 import grapevine.common.Hash128;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: mails the link that confirms an address, if the limits allow it.
@@ -15,16 +13,10 @@ import grapevine.ordering.OperationType;
  */
 public record RequestMail(Hash128 call, Addressee to, boolean test, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("request-mail", RequestMail.class);
 
   public RequestMail {
     Bounds.present("call", call);
     Bounds.present("to", to);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

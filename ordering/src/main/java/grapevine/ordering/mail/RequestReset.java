@@ -1,12 +1,10 @@
 package grapevine.ordering.mail;
 
 import grapevine.common.Hash128;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.IssueLink;
@@ -29,7 +27,6 @@ import java.util.stream.Stream;
 public record RequestReset(
     Hash128 call, String accountId, String address, String linkId, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("request-reset", RequestReset.class);
   private static final Duration LINK_LIFE = Duration.ofHours(1);
 
   public RequestReset {
@@ -37,11 +34,6 @@ public record RequestReset(
     Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
     Bounds.optional("address", address, Bounds.ID_CHARS);
     Bounds.required("linkId", linkId, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

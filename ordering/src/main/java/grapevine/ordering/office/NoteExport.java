@@ -1,12 +1,10 @@
 package grapevine.ordering.office;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: an operator gets somebody's personal data. That changes nothing but the record.
@@ -17,7 +15,6 @@ import grapevine.ordering.OperationType;
  */
 public record NoteExport(String entryId, String by, long atMillis, String accountId, String orderId)
     implements ForcedOperation {
-  public static final OperationType TYPE = new OperationType("note-export", NoteExport.class);
 
   public NoteExport {
     Bounds.required("entryId", entryId, Bounds.ID_CHARS);
@@ -26,11 +23,6 @@ public record NoteExport(String entryId, String by, long atMillis, String accoun
     if (orderId != null) {
       CanonicalHash.requireOrderId(orderId);
     }
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -7,7 +7,6 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import java.util.Optional;
  */
 public record Recorded(String entryId, String by, long atMillis, Operation operation)
     implements ForcedOperation {
-  public static final OperationType TYPE = new OperationType("recorded", Recorded.class);
 
   public Recorded {
     Bounds.required("entryId", entryId, Bounds.ID_CHARS);

@@ -58,15 +58,11 @@ public sealed interface KitchenEdit extends Operation {
   record SetListed(String restaurantId, boolean listed, long atMillis) implements KitchenEdit {
     public static final OperationKind KIND = new OperationKind(28, "listed");
     static final OperationType TYPE =
-        RestaurantKeys.ofRestaurant("set-listed", SetListed.class, KIND);
+        RestaurantKeys.ofRestaurant("set-listed", SetListed.class, KIND)
+            .since(FeatureLevel.ABOVE_FIRST);
 
     public SetListed {
       requireRestaurant(restaurantId);
-    }
-
-    @Override
-    public int level() {
-      return FeatureLevel.ABOVE_FIRST;
     }
   }
 
@@ -77,16 +73,13 @@ public sealed interface KitchenEdit extends Operation {
    */
   record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis) implements KitchenEdit {
     public static final OperationKind KIND = new OperationKind(29, "menu");
-    static final OperationType TYPE = RestaurantKeys.ofRestaurant("set-menu", SetMenu.class, KIND);
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-menu", SetMenu.class, KIND)
+            .since(FeatureLevel.ABOVE_FIRST);
 
     public SetMenu {
       requireRestaurant(restaurantId);
       dishes = Bounds.list("dishes", dishes, Bounds.MENU_DISHES);
-    }
-
-    @Override
-    public int level() {
-      return FeatureLevel.ABOVE_FIRST;
     }
   }
 
@@ -259,16 +252,12 @@ public sealed interface KitchenEdit extends Operation {
   record SetDrivers(String restaurantId, Drivers drivers, long atMillis) implements KitchenEdit {
     public static final OperationKind KIND = new OperationKind(40, "drivers");
     static final OperationType TYPE =
-        RestaurantKeys.ofRestaurant("set-drivers", SetDrivers.class, KIND);
+        RestaurantKeys.ofRestaurant("set-drivers", SetDrivers.class, KIND)
+            .since(FeatureLevel.SIXTH);
 
     public SetDrivers {
       requireRestaurant(restaurantId);
       Bounds.present("drivers", drivers);
-    }
-
-    @Override
-    public int level() {
-      return FeatureLevel.SIXTH;
     }
   }
 
@@ -277,16 +266,12 @@ public sealed interface KitchenEdit extends Operation {
       implements KitchenEdit {
     public static final OperationKind KIND = new OperationKind(41, "payment_methods");
     static final OperationType TYPE =
-        RestaurantKeys.ofRestaurant("set-payment-methods", SetPaymentMethods.class, KIND);
+        RestaurantKeys.ofRestaurant("set-payment-methods", SetPaymentMethods.class, KIND)
+            .since(FeatureLevel.SIXTH);
 
     public SetPaymentMethods {
       requireRestaurant(restaurantId);
       methods = PaymentTerms.stated(methods);
-    }
-
-    @Override
-    public int level() {
-      return FeatureLevel.SIXTH;
     }
   }
 
@@ -299,16 +284,12 @@ public sealed interface KitchenEdit extends Operation {
       implements KitchenEdit {
     public static final OperationKind KIND = new OperationKind(42, "stripe_account");
     static final OperationType TYPE =
-        RestaurantKeys.ofRestaurant("set-stripe-account", SetStripeAccount.class, KIND);
+        RestaurantKeys.ofRestaurant("set-stripe-account", SetStripeAccount.class, KIND)
+            .since(FeatureLevel.SIXTH);
 
     public SetStripeAccount {
       requireRestaurant(restaurantId);
       Bounds.optional("account", account, Bounds.ID_CHARS);
-    }
-
-    @Override
-    public int level() {
-      return FeatureLevel.SIXTH;
     }
   }
 

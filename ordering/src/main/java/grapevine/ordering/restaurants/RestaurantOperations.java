@@ -7,7 +7,7 @@ import java.util.List;
 public final class RestaurantOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          SetStock.TYPE,
+          new OperationType("set-stock", SetStock.class),
           SetVat.TYPE,
           KitchenEdit.SetProfile.TYPE,
           KitchenEdit.SetListed.TYPE,

@@ -5,7 +5,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.restaurants.StockFacts.StocktakeFact;
 
@@ -16,7 +15,6 @@ import grapevine.ordering.restaurants.StockFacts.StocktakeFact;
  */
 public record SetStock(String restaurantId, String itemId, Integer portions)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("set-stock", SetStock.class);
 
   public SetStock {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

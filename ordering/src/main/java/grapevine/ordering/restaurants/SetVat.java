@@ -9,15 +9,11 @@ import grapevine.ordering.state.OperationKind;
 /** Replaces all that a restaurant states about VAT. Of concurrent updates, the newest counts. */
 public record SetVat(String restaurantId, Vat vat, long atMillis) implements Operation {
   public static final OperationKind KIND = new OperationKind(57, "vat");
-  static final OperationType TYPE = RestaurantKeys.ofRestaurant("set-vat", SetVat.class, KIND);
+  static final OperationType TYPE =
+      RestaurantKeys.ofRestaurant("set-vat", SetVat.class, KIND).since(FeatureLevel.SIXTH);
 
   public SetVat {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.present("vat", vat);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 }

@@ -21,17 +21,13 @@ public record AnswerReview(String orderId, String reviewId, String text, long at
     implements Operation {
   public static final OperationKind KIND = new OperationKind(45, "review_answer");
   public static final OperationType TYPE =
-      new OperationType("answer-review", AnswerReview.class, KIND, AnswerReview::index);
+      new OperationType("answer-review", AnswerReview.class, KIND, AnswerReview::index)
+          .since(FeatureLevel.SIXTH);
 
   public AnswerReview {
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("reviewId", reviewId, Bounds.ID_CHARS);
     Bounds.optional("text", text, Bounds.TEXT_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

@@ -1,7 +1,6 @@
 package grapevine.ordering.shops;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 
@@ -18,10 +17,5 @@ public record SetDishPhoto(String restaurantId, String itemId, String photo, lon
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("itemId", itemId, Bounds.ID_CHARS);
     Photo.requireHashOrNull("photo", photo);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 }

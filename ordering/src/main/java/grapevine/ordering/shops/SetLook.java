@@ -1,7 +1,6 @@
 package grapevine.ordering.shops;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import java.util.regex.Pattern;
@@ -26,10 +25,5 @@ public record SetLook(String restaurantId, String colour, String logo, String co
     }
     Photo.requireHashOrNull("logo", logo);
     Photo.requireHashOrNull("cover", cover);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 }

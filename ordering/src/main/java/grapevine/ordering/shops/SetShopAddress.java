@@ -1,6 +1,5 @@
 package grapevine.ordering.shops;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
@@ -43,11 +42,6 @@ public record SetShopAddress(String restaurantId, List<String> wishes, boolean o
     static String key(String restaurantId) {
       return ForcedFacts.key("address-of-shop", restaurantId);
     }
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package grapevine.ordering.shops;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.IndexEntry;
@@ -19,22 +20,25 @@ public final class ShopOperations {
   public static final List<OperationType> TYPES =
       List.of(
           new OperationType(
-              "set-look",
-              SetLook.class,
-              KIND,
-              fields ->
-                  Optional.ofNullable(fields.restaurantId())
-                      .map(id -> new IndexEntry(KIND, KIND.register(id), ALL, fields.lamport()))),
+                  "set-look",
+                  SetLook.class,
+                  KIND,
+                  fields ->
+                      Optional.ofNullable(fields.restaurantId())
+                          .map(
+                              id -> new IndexEntry(KIND, KIND.register(id), ALL, fields.lamport())))
+              .since(FeatureLevel.SIXTH),
           new OperationType(
-              "set-dish-photo",
-              SetDishPhoto.class,
-              KIND,
-              fields ->
-                  Optional.ofNullable(fields.restaurantId())
-                      .filter(id -> fields.itemId() != null)
-                      .map(id -> photoOf(id, fields.itemId()))
-                      .map(register -> new IndexEntry(KIND, register, ALL, fields.lamport()))),
-          new OperationType("set-shop-address", SetShopAddress.class));
+                  "set-dish-photo",
+                  SetDishPhoto.class,
+                  KIND,
+                  fields ->
+                      Optional.ofNullable(fields.restaurantId())
+                          .filter(id -> fields.itemId() != null)
+                          .map(id -> photoOf(id, fields.itemId()))
+                          .map(register -> new IndexEntry(KIND, register, ALL, fields.lamport())))
+              .since(FeatureLevel.SIXTH),
+          new OperationType("set-shop-address", SetShopAddress.class).since(FeatureLevel.SIXTH));
 
   private ShopOperations() {}
 

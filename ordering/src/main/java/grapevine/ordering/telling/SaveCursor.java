@@ -1,13 +1,11 @@
 package grapevine.ordering.telling;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Batch;
@@ -43,7 +41,6 @@ public record SaveCursor(
     List<Action> actions,
     List<Operation> findings)
     implements Cursor {
-  public static final OperationType TYPE = new OperationType("save-cursor", SaveCursor.class);
 
   public SaveCursor {
     Bounds.present("announce", announce);
@@ -86,11 +83,6 @@ public record SaveCursor(
 
   List<Long> marks() {
     return announce.events().stream().map(WebhookEvent::mark).toList();
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SEVENTH;
   }
 
   @Override

@@ -1,12 +1,10 @@
 package grapevine.ordering.telling;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.webhooks.Announce;
@@ -23,7 +21,6 @@ import java.util.List;
 public record Tell(
     Announce announce, int announcedBefore, OrderStatus status, List<Telling> messages)
     implements ForcedOperation {
-  public static final OperationType TYPE = new OperationType("tell", Tell.class);
 
   public Tell {
     Bounds.present("announce", announce);
@@ -36,11 +33,6 @@ public record Tell(
     static String key(String orderId) {
       return ForcedFacts.key("told", orderId);
     }
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

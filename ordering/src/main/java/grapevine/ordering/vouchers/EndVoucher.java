@@ -1,25 +1,17 @@
 package grapevine.ordering.vouchers;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: no new order can have this voucher. Orders that have it keep it, and its code stays
  * taken.
  */
 public record EndVoucher(String code) implements ForcedOperation {
-  public static final OperationType TYPE = new OperationType("end-voucher", EndVoucher.class);
 
   public EndVoucher {
     code = VoucherCode.require(code);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

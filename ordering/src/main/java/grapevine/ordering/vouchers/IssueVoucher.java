@@ -6,7 +6,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +26,6 @@ public record IssueVoucher(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean spelled,
     @JsonInclude(JsonInclude.Include.NON_NULL) String restaurantId)
     implements ForcedOperation {
-  public static final OperationType TYPE = new OperationType("issue-voucher", IssueVoucher.class);
 
   public IssueVoucher {
     code = VoucherCode.require(code);

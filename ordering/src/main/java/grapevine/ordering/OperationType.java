@@ -36,4 +36,25 @@ public record OperationType(
   public OperationType since(int firstLevel) {
     return new OperationType(name, type, kind, index, firstLevel);
   }
+
+  /**
+   * Indexes its rows by keys that derive from one field, in the order of their Lamport timestamps.
+   *
+   * @param subject as in {@link IndexEntry}
+   * @param audience as in {@link IndexEntry}
+   */
+  public OperationType keyedBy(
+      OperationKind rows,
+      Function<IndexedFields, String> field,
+      Function<String, Long> subject,
+      Function<String, Long> audience) {
+    Function<IndexedFields, Optional<IndexEntry>> entry =
+        fields ->
+            Optional.ofNullable(field.apply(fields))
+                .map(
+                    key ->
+                        new IndexEntry(
+                            rows, subject.apply(key), audience.apply(key), fields.lamport()));
+    return new OperationType(name, type, rows, entry, level);
+  }
 }

@@ -80,7 +80,7 @@ public final class OperationTypes extends TypeIdResolverBase {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
-  static OperationType of(Class<?> type) {
+  public static OperationType of(Class<?> type) {
     return Objects.requireNonNull(BY_CLASS.get(type), "its feature does not list this operation");
   }
 

@@ -4,10 +4,8 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
-import java.util.Optional;
 
 /**
  * Sets or removes a person's e-mail address. The newest by (lamport, call id) counts.
@@ -22,18 +20,13 @@ public record SetEmail(String person, String email, String sender, long atMillis
 
   public static final OperationKind KIND = new OperationKind(70, "email");
   static final OperationType TYPE =
-      new OperationType("set-email", SetEmail.class, KIND, SetEmail::index)
+      new OperationType("set-email", SetEmail.class)
+          .keyedBy(KIND, IndexedFields::person, ContactKeys::ofPerson, any -> ContactKeys.CUSTOMERS)
           .since(FeatureLevel.SIXTH);
 
   public SetEmail {
     Bounds.required("person", person, Bounds.ID_CHARS);
     Bounds.optional("email", email, CHARS_MAX);
     Bounds.optional("sender", sender, Bounds.ID_CHARS);
-  }
-
-  private static Optional<IndexEntry> index(IndexedFields fields) {
-    return Optional.ofNullable(fields.person())
-        .map(ContactKeys::ofPerson)
-        .map(person -> new IndexEntry(KIND, person, ContactKeys.CUSTOMERS, fields.lamport()));
   }
 }

@@ -4,11 +4,9 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The owner of an inbox has read these messages. They are named one by one, because a message that
@@ -17,18 +15,12 @@ import java.util.Optional;
 public record MarkRead(String inbox, List<String> ids, long atMillis) implements Operation {
   public static final OperationKind KIND = new OperationKind(12, "messages_read");
   static final OperationType TYPE =
-      new OperationType("mark-read", MarkRead.class, KIND, MarkRead::index);
+      new OperationType("mark-read", MarkRead.class)
+          .keyedBy(KIND, IndexedFields::inbox, Subjects::ofReads, inbox -> null);
 
   public MarkRead {
     Bounds.required("inbox", inbox, Bounds.THREAD_CHARS);
     ids = Bounds.list("ids", ids, Bounds.MESSAGES);
     ids.forEach(id -> Bounds.required("ids", id, Bounds.ID_CHARS));
-  }
-
-  private static Optional<IndexEntry> index(IndexedFields fields) {
-    return fields.inbox() == null
-        ? Optional.empty()
-        : Optional.of(
-            new IndexEntry(KIND, Subjects.ofReads(fields.inbox()), null, fields.lamport()));
   }
 }

@@ -9,11 +9,9 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Service;
-import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -139,8 +137,12 @@ public sealed interface ProviderFact extends Operation {
       implements ProviderFact {
     public static final OperationKind KIND = new OperationKind(34, "postcode_resolved");
     static final OperationType TYPE =
-        new OperationType(
-            "postcode-resolved", PostcodeResolved.class, KIND, PostcodeResolved::index);
+        new OperationType("postcode-resolved", PostcodeResolved.class)
+            .keyedBy(
+                KIND,
+                IndexedFields::postcode,
+                KIND::register,
+                postcode -> ProviderKeys.postcodesOf(ProviderKeys.areaOf(postcode)));
 
     public PostcodeResolved {
       Bounds.present("postcode", postcode);
@@ -157,17 +159,6 @@ public sealed interface ProviderFact extends Operation {
 
     public boolean hasPosition() {
       return latitude != null;
-    }
-
-    private static Optional<IndexEntry> index(IndexedFields fields) {
-      return fields.postcode() == null
-          ? Optional.empty()
-          : Optional.of(
-              new IndexEntry(
-                  KIND,
-                  KIND.register(fields.postcode()),
-                  ProviderKeys.postcodesOf(ProviderKeys.areaOf(fields.postcode())),
-                  fields.lamport()));
     }
   }
 
@@ -225,8 +216,11 @@ public sealed interface ProviderFact extends Operation {
       long fetchedAtMillis)
       implements ProviderFact {
     public static final OperationKind KIND = new OperationKind(33, "restaurant_found");
+
+    /** The audience is the register too, so that the cache of restaurants notices the change. */
     static final OperationType TYPE =
-        new OperationType("restaurant-found", RestaurantFound.class, KIND, RestaurantFound::index);
+        new OperationType("restaurant-found", RestaurantFound.class)
+            .keyedBy(KIND, IndexedFields::restaurantId, KIND::register, KIND::register);
 
     private static final Pattern ID = Pattern.compile("osm-(node|way|relation)-[0-9]{1,19}");
 
@@ -314,15 +308,6 @@ public sealed interface ProviderFact extends Operation {
       if (!isId(id)) {
         throw new IllegalArgumentException("not the id of a real restaurant");
       }
-    }
-
-    /** The audience is the register too, so that the cache of restaurants notices the change. */
-    private static Optional<IndexEntry> index(IndexedFields fields) {
-      if (fields.restaurantId() == null) {
-        return Optional.empty();
-      }
-      long register = KIND.register(fields.restaurantId());
-      return Optional.of(new IndexEntry(KIND, register, register, fields.lamport()));
     }
   }
 

@@ -53,12 +53,6 @@ public final class ProviderKeys {
       Class<? extends Operation> type,
       OperationKind kind,
       Function<IndexedFields, String> key) {
-    return new OperationType(
-        op,
-        type,
-        kind,
-        fields ->
-            Optional.ofNullable(key.apply(fields))
-                .map(name -> new IndexEntry(kind, kind.register(name), null, fields.lamport())));
+    return new OperationType(op, type).keyedBy(kind, key, kind::register, name -> null);
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.OperationTypes;
 import grapevine.ordering.answer.Registers;
 import grapevine.ordering.places.ProviderFact.AreaLoaded;
 import grapevine.ordering.places.ProviderFact.PostcodeResolved;
@@ -22,20 +23,12 @@ public record ProviderReader(CommittedState committed) {
   private static final int LISTED = 500;
 
   Optional<AreaLoaded> area(Tile tile) throws CommittedState.Outdated {
-    return newest(
-        AreaLoaded.class,
-        ProviderFact.AreaLoaded.KIND,
-        tile.text(),
-        area -> area.tile().equals(tile));
+    return newest(AreaLoaded.class, tile.text(), area -> area.tile().equals(tile));
   }
 
   /** The last time when the agency was asked about a tile without the map. */
   Optional<RatingsLoaded> ratings(Tile tile) throws CommittedState.Outdated {
-    return newest(
-        RatingsLoaded.class,
-        ProviderFact.RatingsLoaded.KIND,
-        tile.text(),
-        ratings -> ratings.tile().equals(tile));
+    return newest(RatingsLoaded.class, tile.text(), ratings -> ratings.tile().equals(tile));
   }
 
   /** Whether the ratings were fetched recently, alone or together with the map. */
@@ -53,27 +46,17 @@ public record ProviderReader(CommittedState committed) {
   }
 
   public Optional<RestaurantFound> restaurant(String id) throws CommittedState.Outdated {
-    return newest(
-        RestaurantFound.class,
-        ProviderFact.RestaurantFound.KIND,
-        id,
-        found -> found.restaurantId().equals(id));
+    return newest(RestaurantFound.class, id, found -> found.restaurantId().equals(id));
   }
 
   public Optional<PostcodeResolved> postcode(Postcode postcode) throws CommittedState.Outdated {
     return newest(
-        PostcodeResolved.class,
-        ProviderFact.PostcodeResolved.KIND,
-        postcode.text(),
-        resolved -> resolved.postcode().equals(postcode));
+        PostcodeResolved.class, postcode.text(), resolved -> resolved.postcode().equals(postcode));
   }
 
   Optional<ProviderSilenced> silenced(String provider) throws CommittedState.Outdated {
     return newest(
-        ProviderSilenced.class,
-        ProviderFact.ProviderSilenced.KIND,
-        provider,
-        silenced -> silenced.provider().equals(provider));
+        ProviderSilenced.class, provider, silenced -> silenced.provider().equals(provider));
   }
 
   /** The postcodes of an area, such as DH, that were resolved last. */
@@ -92,8 +75,8 @@ public record ProviderReader(CommittedState committed) {
   }
 
   private <T extends ProviderFact> Optional<T> newest(
-      Class<T> type, OperationKind kind, String key, Predicate<T> isAsked)
-      throws CommittedState.Outdated {
+      Class<T> type, String key, Predicate<T> isAsked) throws CommittedState.Outdated {
+    OperationKind kind = OperationTypes.of(type).kind();
     return new Registers(committed).newest(type, kind.register(key), kind, isAsked);
   }
 }

@@ -1,6 +1,7 @@
 package grapevine.ordering.restaurants;
 
 import grapevine.ordering.Bounds;
+import grapevine.ordering.OperationTypes;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.answer.Registers;
 import grapevine.ordering.answer.Registers.Written;
@@ -49,15 +50,10 @@ record DishReader(CommittedState committed, Registers registers, String restaura
     int inMenu = dishes.size();
     dishes.addAll(addedBeside(dishes));
     Edits<KitchenEdit.EditDish> edits =
-        new Edits<>(
-            KitchenEdit.EditDish.class,
-            KitchenEdit.EditDish.KIND,
-            KitchenEdit.EditDish::itemId,
-            RestaurantKeys::dish);
+        new Edits<>(KitchenEdit.EditDish.class, KitchenEdit.EditDish::itemId, RestaurantKeys::dish);
     Edits<KitchenEdit.SwitchDish> switches =
         new Edits<>(
             KitchenEdit.SwitchDish.class,
-            KitchenEdit.SwitchDish.KIND,
             KitchenEdit.SwitchDish::itemId,
             RestaurantKeys::dishSwitch);
     List<KitchenDish> unedited = List.copyOf(dishes);
@@ -127,14 +123,10 @@ record DishReader(CommittedState committed, Registers registers, String restaura
     private final ToLongBiFunction<String, String> register;
     private final Optional<Map<String, Written<T>>> all;
 
-    Edits(
-        Class<T> type,
-        OperationKind kind,
-        Function<T, String> dishOf,
-        ToLongBiFunction<String, String> register)
+    Edits(Class<T> type, Function<T, String> dishOf, ToLongBiFunction<String, String> register)
         throws CommittedState.Outdated {
       this.type = type;
-      this.kind = kind;
+      this.kind = OperationTypes.of(type).kind();
       this.dishOf = dishOf;
       this.register = register;
       this.all = registers.allOf(type, restaurantId, kind, dishOf);

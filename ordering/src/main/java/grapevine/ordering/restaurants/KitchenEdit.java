@@ -33,7 +33,9 @@ public sealed interface KitchenEdit extends Operation {
       implements KitchenEdit {
     public static final OperationKind KIND = new OperationKind(27, "profile");
     static final OperationType TYPE =
-        new OperationType("set-profile", SetProfile.class, KIND, SetProfile::index);
+        new OperationType("set-profile", SetProfile.class)
+            .keyedBy(
+                KIND, IndexedFields::restaurantId, KIND::register, id -> RestaurantKeys.profiles());
 
     public SetProfile {
       requireRestaurant(restaurantId);
@@ -43,14 +45,6 @@ public sealed interface KitchenEdit extends Operation {
     @Override
     public int level() {
       return profile.level();
-    }
-
-    private static Optional<IndexEntry> index(IndexedFields fields) {
-      return Optional.ofNullable(fields.restaurantId())
-          .map(
-              id ->
-                  new IndexEntry(
-                      KIND, KIND.register(id), RestaurantKeys.profiles(), fields.lamport()));
     }
   }
 

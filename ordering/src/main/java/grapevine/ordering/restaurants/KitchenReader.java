@@ -2,6 +2,7 @@ package grapevine.ordering.restaurants;
 
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.OperationTypes;
 import grapevine.ordering.answer.Registers;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.Catalogue;
@@ -178,33 +179,33 @@ public final class KitchenReader {
   private Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {
     long register = KitchenEdit.SetProfile.KIND.register(restaurantId);
     return committed.isAny(RowIndex.SUBJECT, register)
-        ? ofRestaurant(KitchenEdit.SetProfile.class, KitchenEdit.SetProfile.KIND, restaurantId)
+        ? ofRestaurant(KitchenEdit.SetProfile.class, restaurantId)
             .map(KitchenEdit.SetProfile::profile)
         : Optional.empty();
   }
 
   private boolean isListed(String restaurantId) throws CommittedState.Outdated {
-    return ofRestaurant(KitchenEdit.SetListed.class, KitchenEdit.SetListed.KIND, restaurantId)
+    return ofRestaurant(KitchenEdit.SetListed.class, restaurantId)
         .map(KitchenEdit.SetListed::listed)
         .orElse(true);
   }
 
   private OpeningHours hours(String restaurantId, OpeningHours builtIn)
       throws CommittedState.Outdated {
-    return ofRestaurant(KitchenEdit.SetHours.class, KitchenEdit.SetHours.KIND, restaurantId)
+    return ofRestaurant(KitchenEdit.SetHours.class, restaurantId)
         .map(KitchenEdit.SetHours::hours)
         .orElse(builtIn);
   }
 
   private Long pause(String restaurantId) throws CommittedState.Outdated {
-    return ofRestaurant(KitchenEdit.SetPause.class, KitchenEdit.SetPause.KIND, restaurantId)
+    return ofRestaurant(KitchenEdit.SetPause.class, restaurantId)
         .map(KitchenEdit.SetPause::untilMillis)
         .orElse(null);
   }
 
   private DeliveryTerms terms(String restaurantId, DeliveryTerms builtIn)
       throws CommittedState.Outdated {
-    return ofRestaurant(KitchenEdit.SetTerms.class, KitchenEdit.SetTerms.KIND, restaurantId)
+    return ofRestaurant(KitchenEdit.SetTerms.class, restaurantId)
         .map(
             facts ->
                 new DeliveryTerms(
@@ -215,8 +216,9 @@ public final class KitchenReader {
         .orElse(builtIn);
   }
 
-  private <T extends KitchenEdit> Optional<T> ofRestaurant(
-      Class<T> type, OperationKind kind, String restaurantId) throws CommittedState.Outdated {
+  private <T extends KitchenEdit> Optional<T> ofRestaurant(Class<T> type, String restaurantId)
+      throws CommittedState.Outdated {
+    OperationKind kind = OperationTypes.of(type).kind();
     return registers.newest(
         type,
         kind.register(restaurantId),

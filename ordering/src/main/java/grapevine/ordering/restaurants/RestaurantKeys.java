@@ -4,6 +4,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
 import java.util.Optional;
 import java.util.function.ToLongBiFunction;
@@ -71,13 +72,8 @@ public final class RestaurantKeys {
 
   static OperationType ofRestaurant(
       String op, Class<? extends Operation> type, OperationKind kind) {
-    return new OperationType(
-        op,
-        type,
-        kind,
-        fields ->
-            Optional.ofNullable(fields.restaurantId())
-                .map(id -> new IndexEntry(kind, kind.register(id), editsOf(id), fields.lamport())));
+    return new OperationType(op, type)
+        .keyedBy(kind, IndexedFields::restaurantId, kind::register, RestaurantKeys::editsOf);
   }
 
   static long favourite(String customerId, String restaurantId) {

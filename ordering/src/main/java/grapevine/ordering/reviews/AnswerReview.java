@@ -5,10 +5,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
-import java.util.Optional;
 
 /**
  * What the restaurant says to the review of an order. The newest by (lamport, call id) counts. It
@@ -21,17 +19,13 @@ public record AnswerReview(String orderId, String reviewId, String text, long at
     implements Operation {
   public static final OperationKind KIND = new OperationKind(45, "review_answer");
   public static final OperationType TYPE =
-      new OperationType("answer-review", AnswerReview.class, KIND, AnswerReview::index)
+      new OperationType("answer-review", AnswerReview.class)
+          .keyedBy(KIND, IndexedFields::orderId, KIND::register, orderId -> null)
           .since(FeatureLevel.SIXTH);
 
   public AnswerReview {
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("reviewId", reviewId, Bounds.ID_CHARS);
     Bounds.optional("text", text, Bounds.TEXT_CHARS);
-  }
-
-  private static Optional<IndexEntry> index(IndexedFields fields) {
-    return Optional.ofNullable(fields.orderId())
-        .map(orderId -> new IndexEntry(KIND, KIND.register(orderId), null, fields.lamport()));
   }
 }

@@ -4,6 +4,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +20,8 @@ public final class ShopOperations {
 
   public static final List<OperationType> TYPES =
       List.of(
-          new OperationType(
-                  "set-look",
-                  SetLook.class,
-                  KIND,
-                  fields ->
-                      Optional.ofNullable(fields.restaurantId())
-                          .map(
-                              id -> new IndexEntry(KIND, KIND.register(id), ALL, fields.lamport())))
+          new OperationType("set-look", SetLook.class)
+              .keyedBy(KIND, IndexedFields::restaurantId, KIND::register, id -> ALL)
               .since(FeatureLevel.SIXTH),
           new OperationType(
                   "set-dish-photo",

@@ -1,5 +1,6 @@
 package grapevine.frontend;
 
+import grapevine.common.CheckedCommand;
 import grapevine.common.HostPort;
 import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -27,10 +27,8 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * The command line of a front end. It exits with 2 and one line of text if the arguments are wrong,
@@ -43,12 +41,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class,
     sortOptions = false)
-public final class FrontEndMain implements Callable<Integer> {
+public final class FrontEndMain extends CheckedCommand {
   private static final Logger LOG = LoggerFactory.getLogger(FrontEndMain.class);
   private static final String NAME_SHAPE = "[A-Za-z0-9_-]{1," + MemberId.NAME_LENGTH_MAX + "}";
   private static final long STOP_SECONDS_MAX = 5;
-
-  @Spec private CommandSpec spec;
 
   @Option(names = "--name", required = true, description = "name of this front end, such as fe1")
   private String name;
@@ -102,7 +98,7 @@ public final class FrontEndMain implements Callable<Integer> {
     FrontEndProcess.Identity identity = identity();
     Map<String, HostPort> addresses = addresses();
     ClusterKey key = readKey();
-    Access access = access();
+    Access access = checked(accessOptions::access);
     List<String> names = List.copyOf(addresses.keySet());
     FrontEndSettings settings = FrontEndSettings.standard(names, fanOut);
     FrontEndProcess process;
@@ -137,7 +133,7 @@ public final class FrontEndMain implements Callable<Integer> {
       throw wrong("--url must start with http:// or https://, with at most 200 characters");
     }
     return new FrontEndProcess.Identity(
-        name, parseAddress("--listen", listen), Optional.ofNullable(url));
+        name, address("--listen", listen), Optional.ofNullable(url));
   }
 
   private Map<String, HostPort> addresses() {
@@ -148,7 +144,7 @@ public final class FrontEndMain implements Callable<Integer> {
       if (!replica.matches(NAME_SHAPE)) {
         throw wrong("--replicas: write NAME=HOST:PORT, with commas between, not \"" + entry + "\"");
       }
-      if (addresses.put(replica, parseAddress("--replicas", entry.substring(equals + 1))) != null) {
+      if (addresses.put(replica, address("--replicas", entry.substring(equals + 1))) != null) {
         throw wrong("--replicas names " + replica + " twice");
       }
     }
@@ -156,22 +152,6 @@ public final class FrontEndMain implements Callable<Integer> {
       throw wrong("--fan-out must be at least 1");
     }
     return addresses;
-  }
-
-  private HostPort parseAddress(String option, String text) {
-    try {
-      return HostPort.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw wrong(option + ": " + e.getMessage());
-    }
-  }
-
-  private Access access() {
-    try {
-      return accessOptions.access();
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
-    }
   }
 
   private ClusterKey readKey() {
@@ -182,10 +162,6 @@ public final class FrontEndMain implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw wrong("--cluster-key: " + e.getMessage());
     }
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 
   private static String reason(Exception e) {

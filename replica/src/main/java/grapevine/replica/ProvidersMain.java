@@ -1,5 +1,6 @@
 package grapevine.replica;
 
+import grapevine.common.CheckedCommand;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.ProviderOptions;
@@ -21,15 +22,11 @@ import grapevine.replica.provider.ResolvedPostcode;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code grapevine replica providers}: asks the external APIs once about a postcode, so that an
@@ -43,8 +40,7 @@ import picocli.CommandLine.Spec;
     footer = "  grapevine replica providers DH13LE --providers live --contact you@example.org",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"1:one of them did not answer, or not usably", "2:wrong arguments"})
-final class ProvidersMain implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class ProvidersMain extends CheckedCommand {
 
   @Parameters(paramLabel = "POSTCODE", description = "as DH13LE")
   private String postcode;
@@ -69,7 +65,7 @@ final class ProvidersMain implements Callable<Integer> {
   public Integer call() {
     Postcode asked =
         Postcode.parse(postcode).orElseThrow(() -> wrong("not a UK postcode: " + postcode));
-    try (Providers providers = factory.apply(settings())) {
+    try (Providers providers = factory.apply(checked(options::settings))) {
       boolean isAnswered = ask(providers, asked);
       providers.health().forEach(this::print);
       return isAnswered ? 0 : ExitCode.FAILED.number();
@@ -117,14 +113,6 @@ final class ProvidersMain implements Callable<Integer> {
         + (found.isRetired() ? ", retired" : "");
   }
 
-  private ProviderSettings settings() {
-    try {
-      return options.settings();
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
   private void print(ProviderHealth health) {
     print(health.provider(), health.state() + ", " + health.callsToday() + " calls");
     print(health.provider(), health.provider().attribution().text());
@@ -134,9 +122,5 @@ final class ProvidersMain implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println(provider + ": " + what);
     out.flush();
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

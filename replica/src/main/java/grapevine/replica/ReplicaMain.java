@@ -1,5 +1,6 @@
 package grapevine.replica;
 
+import grapevine.common.CheckedCommand;
 import grapevine.common.HostPort;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
@@ -27,17 +28,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine replica}: runs one replica manager until it is told to stop or cannot go on. */
 @Command(
@@ -60,14 +57,12 @@ import picocli.CommandLine.Spec;
       "137:killed on purpose (--chaos)",
       "143:stopped by SIGTERM, cleanly"
     })
-public final class ReplicaMain implements Callable<Integer> {
+public final class ReplicaMain extends CheckedCommand {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaMain.class);
   private static final int FAN_OUT_MAX = 9;
 
   /** A replica manager that is damaged, behind and retired at once may need several starts. */
   private static final int STARTS_MAX = 5;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--name",
@@ -241,7 +236,7 @@ public final class ReplicaMain implements Callable<Integer> {
       throw wrong("--fan-out is a number from 1 to " + FAN_OUT_MAX);
     }
     ReplicaConfiguration.Membership membership = membership();
-    ProviderSettings settings = providerSettings();
+    ProviderSettings settings = checked(providers::settings);
     try {
       return run(address, targets, membership, settings);
     } catch (ReplicaFailure e) {
@@ -260,7 +255,7 @@ public final class ReplicaMain implements Callable<Integer> {
       ReplicaConfiguration.Membership membership,
       ProviderSettings settings) {
     Optional<StripeAccess> stripe = stripeAccess();
-    Optional<MailServer> mailServer = mailServer();
+    Optional<MailServer> mailServer = checked(mail::server);
     ReplicaConfiguration configuration =
         new ReplicaConfiguration(
             name,
@@ -323,31 +318,12 @@ public final class ReplicaMain implements Callable<Integer> {
     return new ReplicaConfiguration.Membership(advertised, members, fanOut);
   }
 
-  private ProviderSettings providerSettings() {
-    try {
-      return providers.settings();
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
   private Optional<StripeAccess> stripeAccess() {
     if (stripeKeyFile == null && stripeUrl != null) {
       throw wrong("--stripe-url needs --stripe-key-file");
     }
-    try {
-      return Optional.ofNullable(stripeKeyFile).map(file -> StripeAccess.read(file, stripeUrl));
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
-  private Optional<MailServer> mailServer() {
-    try {
-      return mail.server();
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
-    }
+    return Optional.ofNullable(stripeKeyFile)
+        .map(file -> checked(() -> StripeAccess.read(file, stripeUrl)));
   }
 
   private URI memberUrl(String text) {
@@ -411,18 +387,6 @@ public final class ReplicaMain implements Callable<Integer> {
       }
     }
     return targets;
-  }
-
-  private HostPort address(String option, String text) {
-    try {
-      return HostPort.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw wrong(option + ": " + e.getMessage());
-    }
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 
   private static long millisSinceProcessStart() {

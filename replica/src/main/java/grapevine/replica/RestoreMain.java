@@ -1,5 +1,6 @@
 package grapevine.replica;
 
+import grapevine.common.CheckedCommand;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseRefusedException;
@@ -26,14 +27,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine restore}: makes the data directories of a new cluster out of a backup. */
 @Command(
@@ -55,12 +52,10 @@ import picocli.CommandLine.Spec;
       "2:wrong arguments",
       "5:the backup is damaged or no backup, or the directory is not empty"
     })
-final class RestoreMain implements Callable<Integer> {
+final class RestoreMain extends CheckedCommand {
   private static final int REPLICAS_MAX = 99;
   private static final String KEY_FILE = "cluster.key";
   private static final String SETTINGS_FILE = "cluster.conf";
-
-  @Spec private CommandSpec spec;
 
   @Parameters(paramLabel = "FILE", description = "a file that grapevine backup wrote")
   private Path backup;
@@ -348,9 +343,5 @@ final class RestoreMain implements Callable<Integer> {
 
   private void say(String line) {
     spec.commandLine().getOut().println(line);
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -1,10 +1,12 @@
 package grapevine.frontend.api;
 
+import grapevine.common.LastUsed;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.Viewer;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -25,18 +27,18 @@ public final class SessionChecks {
   private record Check(long atMillis, long changes, Viewer viewer) {}
 
   /** When each session was last found valid, by its id. */
-  private final BoundedTable<Check> valid = new BoundedTable<>(ENTRIES_MAX);
+  private final Map<String, Check> valid = LastUsed.map(ENTRIES_MAX);
 
   /** The number of each account's last change at this front end. */
-  private final BoundedTable<Long> changed = new BoundedTable<>(ENTRIES_MAX);
+  private final Map<String, Long> changed = LastUsed.map(ENTRIES_MAX);
 
   private long changes;
 
   /** When the sessions expire that this front end has seen renewed, by their ids. */
-  private final BoundedTable<Long> renewed = new BoundedTable<>(ENTRIES_MAX);
+  private final Map<String, Long> renewed = LastUsed.map(ENTRIES_MAX);
 
   /** The ids of sessions and accounts that ended at this front end. */
-  private final BoundedTable<Boolean> ended = new BoundedTable<>(ENTRIES_MAX);
+  private final Map<String, Boolean> ended = LastUsed.map(ENTRIES_MAX);
 
   public SessionChecks(LongSupplier nowMillis) {
     this.nowMillis = nowMillis;

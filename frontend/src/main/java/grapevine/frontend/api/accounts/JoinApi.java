@@ -157,7 +157,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
         .ifPresent(calls.sessions()::changed);
     if (found.accountName() != null) {
       // People try all the passwords that they remember before they ask for a reset.
-      attempts.forgive(UniqueName.parse(found.accountName()));
+      attempts.forgive(found.accountName());
     }
   }
 

@@ -1,14 +1,15 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.frontend.api.BoundedTable;
+import grapevine.common.LastUsed;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.UniqueName;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
@@ -27,73 +28,58 @@ final class LoginAttempts {
   static final int ENTRIES_MAX = 20_000;
 
   private final LongSupplier nowMillis;
-  private final BoundedTable<Window> windows = new BoundedTable<>(ENTRIES_MAX);
+  private final Map<String, Window> windows = LastUsed.map(ENTRIES_MAX);
 
   private record Window(long sinceMillis, int failures) {}
-
-  /** How an attempt ended. NOT_TRIED means that an error came first. */
-  enum End {
-    RIGHT,
-    WRONG,
-    NOT_TRIED;
-
-    static End of(boolean isRight, Throwable failure) {
-      if (failure != null) {
-        return NOT_TRIED;
-      }
-      return isRight ? RIGHT : WRONG;
-    }
-  }
 
   LoginAttempts(LongSupplier nowMillis) {
     this.nowMillis = nowMillis;
   }
 
-  /** A login whose result is not known yet. */
-  final class Attempt {
-    private final String name;
-    private final Map<String, Integer> limits;
-
-    private Attempt(String name, Map<String, Integer> limits) {
-      this.name = name;
-      this.limits = limits;
-    }
-
-    void ended(End end) {
-      synchronized (LoginAttempts.this) {
-        if (end != End.WRONG) {
-          limits.keySet().forEach(LoginAttempts.this::takeBack);
-        }
-        if (end == End.RIGHT) {
-          windows.remove(name);
-        }
-      }
-    }
+  /**
+   * Counts an attempt and runs its check, or refuses it if there were too many.
+   *
+   * @param name as typed
+   * @param isRight judges the check's result. A check that fails is not counted
+   */
+  <T> CompletableFuture<T> attempt(
+      String address, String name, Supplier<CompletableFuture<T>> check, Predicate<T> isRight) {
+    String byName = keyOf(name);
+    String byAddress = "from/" + address;
+    begin(byName, byAddress);
+    return check
+        .get()
+        .whenComplete(
+            (result, failure) -> {
+              if (failure != null || isRight.test(result)) {
+                end(byName, byAddress, failure == null);
+              }
+            });
   }
 
-  /**
-   * Counts a new attempt, or refuses it if there were too many.
-   *
-   * @param name empty if no account can have the name
-   */
-  synchronized Attempt begin(String address, Optional<UniqueName> name) {
-    String byName = keyOf(name);
-    Map<String, Integer> limits = new LinkedHashMap<>();
-    limits.put(byName, NAME_MAX);
-    limits.put("from/" + address, ADDRESS_MAX);
+  private synchronized void begin(String byName, String byAddress) {
     long now = nowMillis.getAsLong();
-    limits.forEach((key, max) -> require(key, max, now));
-    limits.keySet().forEach(key -> add(key, now));
-    return new Attempt(byName, limits);
+    require(byName, NAME_MAX, now);
+    require(byAddress, ADDRESS_MAX, now);
+    add(byName, now);
+    add(byAddress, now);
+  }
+
+  private synchronized void end(String byName, String byAddress, boolean isRight) {
+    takeBack(byName);
+    takeBack(byAddress);
+    if (isRight) {
+      windows.remove(byName);
+    }
   }
 
   /** The account has a new password, so the wrong guesses at the old one no longer count. */
-  synchronized void forgive(Optional<UniqueName> name) {
+  synchronized void forgive(String name) {
     windows.remove(keyOf(name));
   }
 
-  private static String keyOf(Optional<UniqueName> name) {
-    return "name/" + name.map(UniqueName::alike).orElse("");
+  private static String keyOf(String name) {
+    return "name/" + UniqueName.parse(name).map(UniqueName::alike).orElse("");
   }
 
   private void require(String key, int max, long now) {

@@ -12,7 +12,6 @@ import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Standing;
-import grapevine.ordering.accounts.UniqueName;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,13 +35,14 @@ record PasswordChange(SessionChecks sessions, Passwords passwords, LoginAttempts
     Body body = call.body(Body.class);
     Session session = call.customer().session().orElseThrow();
     // Otherwise an open tablet would let anybody guess its password.
-    LoginAttempts.Attempt attempt =
-        attempts.begin(call.request().remoteAddress(), UniqueName.parse(session.name()));
-    return AccountApi.living(call, session.name())
-        .thenCompose(account -> change(call, body, session, account))
-        .whenComplete(
-            (isChanged, failure) ->
-                attempt.ended(LoginAttempts.End.of(Boolean.TRUE.equals(isChanged), failure)))
+    return attempts
+        .attempt(
+            call.request().remoteAddress(),
+            session.name(),
+            () ->
+                AccountApi.living(call, session.name())
+                    .thenCompose(account -> change(call, body, session, account)),
+            Boolean::booleanValue)
         .thenApply(
             isChanged -> {
               if (!isChanged) {

@@ -3,7 +3,7 @@ package grapevine.frontend.api.accounts;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.UniqueName;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets another feature ask for an account's password. A wrong one counts as a failed login. */
@@ -18,23 +18,35 @@ public final class PasswordCheck {
 
   /** Refuses the request at its field {@code password} unless this is the account's. */
   public CompletableFuture<Void> require(ClusterCall call, String name, String password) {
-    LoginAttempts.Attempt attempt =
-        attempts.begin(call.request().remoteAddress(), UniqueName.parse(name));
+    return account(call, name, password)
+        .thenAccept(
+            account -> {
+              if (account.isEmpty()) {
+                throw ProblemCode.FIELD_INVALID.refusedAt("/password", "The password is wrong.");
+              }
+            });
+  }
+
+  /** Empty if name or password is wrong. That counts as a failed login. */
+  CompletableFuture<Optional<Account>> account(ClusterCall call, String name, String password) {
+    return attempts.attempt(
+        call.request().remoteAddress(),
+        name,
+        () -> verified(call, name, password),
+        Optional::isPresent);
+  }
+
+  /** Takes as long for a name without an account, so that timing does not reveal names. */
+  private CompletableFuture<Optional<Account>> verified(
+      ClusterCall call, String name, String password) {
     return AccountApi.find(call, name)
         .thenCompose(
             found -> {
+              Optional<Account> account = found.filter(Account::canLogIn);
               call.request().giveUpPlace();
-              return passwords.isRight(
-                  password, found.filter(Account::canLogIn).map(Account::passwordHash));
-            })
-        .whenComplete(
-            (isRight, failure) ->
-                attempt.ended(LoginAttempts.End.of(Boolean.TRUE.equals(isRight), failure)))
-        .thenAccept(
-            isRight -> {
-              if (!isRight) {
-                throw ProblemCode.FIELD_INVALID.refusedAt("/password", "The password is wrong.");
-              }
+              return passwords
+                  .isRight(password, account.map(Account::passwordHash))
+                  .thenApply(isRight -> account.filter(same -> isRight));
             });
   }
 }

@@ -21,7 +21,6 @@ import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
-import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.text.TypedText;
 import java.nio.charset.StandardCharsets;
@@ -91,32 +90,14 @@ final class SessionApi {
         request,
         call -> {
           LoginRequest body = JsonBody.read(request, LoginRequest.class);
-          Optional<UniqueName> name = UniqueName.parse(body.name());
-          LoginAttempts.Attempt attempt = attempts.begin(request.remoteAddress(), name);
-          return verified(call, body)
-              .whenComplete(
-                  (account, failure) ->
-                      attempt.ended(
-                          LoginAttempts.End.of(failure == null && account.isPresent(), failure)))
+          return new PasswordCheck(passwords, attempts)
+              .account(call, body.name(), body.password())
               .thenApply(
                   account ->
                       account
                           .map(this::loggedIn)
                           .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
-  }
-
-  /** Takes as long for a name without an account, so that timing does not reveal names. */
-  private CompletableFuture<Optional<Account>> verified(ClusterCall call, LoginRequest body) {
-    return AccountApi.find(call, body.name())
-        .thenCompose(
-            found -> {
-              Optional<Account> account = found.filter(Account::canLogIn);
-              call.request().giveUpPlace();
-              return passwords
-                  .isRight(body.password(), account.map(Account::passwordHash))
-                  .thenApply(isRight -> account.filter(same -> isRight));
-            });
   }
 
   private Reply loggedIn(Account account) {

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.places;
 
+import grapevine.common.LastUsed;
 import grapevine.common.time.HostClock;
-import grapevine.frontend.api.BoundedTable;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.ordering.Answer;
@@ -11,6 +11,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.places.ProviderFact;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -37,7 +38,7 @@ public final class OpenDataQueries {
 
   private final HostClock clock;
   private final Semaphore places = new Semaphore(WAITING_MAX);
-  private final BoundedTable<Long> wantedAt = new BoundedTable<>(REMEMBERED);
+  private final Map<String, Long> wantedAt = LastUsed.map(REMEMBERED);
   private long minute;
   private int wantedThisMinute;
 

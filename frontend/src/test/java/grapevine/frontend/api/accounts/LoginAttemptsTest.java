@@ -1,12 +1,9 @@
 package grapevine.frontend.api.accounts;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.frontend.api.BoundedTable;
 import grapevine.frontend.http.RequestRefused;
-import grapevine.ordering.accounts.UniqueName;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -16,12 +13,12 @@ class LoginAttemptsTest {
 
   @Test
   void unfinished_logins_count_as_failed() {
-    LoginAttempts.Attempt first = begin("ann", "10.0.0.1");
+    CompletableFuture<Boolean> first = start("ann", "10.0.0.1");
     for (int i = 1; i < LoginAttempts.NAME_MAX; i++) {
       begin("ann", "10.0.0.1");
     }
     assertRefused("ann", "10.0.0.2");
-    first.ended(LoginAttempts.End.NOT_TRIED);
+    first.completeExceptionally(new IllegalStateException("no answer"));
     begin("ann", "10.0.0.2");
     assertRefused("ann", "10.0.0.3");
   }
@@ -29,11 +26,11 @@ class LoginAttemptsTest {
   @Test
   void a_login_resets_the_count_of_the_name_but_not_of_the_address() {
     for (int i = 0; i < LoginAttempts.ADDRESS_MAX; i++) {
-      begin("name" + i, "10.0.0.1").ended(LoginAttempts.End.WRONG);
+      start("name" + i, "10.0.0.1").complete(false);
     }
     assertRefused("another", "10.0.0.1");
-    LoginAttempts.Attempt right = begin("name1", "10.0.0.2");
-    right.ended(LoginAttempts.End.RIGHT);
+    CompletableFuture<Boolean> right = start("name1", "10.0.0.2");
+    right.complete(true);
     assertRefused("name1", "10.0.0.1");
     for (int i = 0; i < LoginAttempts.NAME_MAX; i++) {
       begin("name1", "10.0.0.2");
@@ -52,25 +49,19 @@ class LoginAttemptsTest {
     begin("ann", "10.0.0.1");
   }
 
-  @Test
-  void a_full_table_drops_its_oldest_entry() {
-    BoundedTable<Integer> table = new BoundedTable<>(2);
-    table.put("a", 1);
-    table.put("b", 2);
-    table.put("a", 3);
-    table.put("c", 4);
-    assertThat(table.get("b")).isNull();
-    assertThat(table.get("a")).isEqualTo(3);
-    assertThat(table.get("c")).isEqualTo(4);
+  /** Returns the check of the password, for the test to complete. */
+  private CompletableFuture<Boolean> start(String name, String address) {
+    CompletableFuture<Boolean> check = new CompletableFuture<>();
+    var unused = attempts.attempt(address, name, () -> check, Boolean::booleanValue);
+    return check;
   }
 
-  private LoginAttempts.Attempt begin(String name, String address) {
-    return attempts.begin(address, UniqueName.parse(name));
+  private void begin(String name, String address) {
+    var unused = start(name, address);
   }
 
   private void assertRefused(String name, String address) {
-    Optional<UniqueName> unique = UniqueName.parse(name);
-    assertThatThrownBy(() -> attempts.begin(address, unique))
+    assertThatThrownBy(() -> begin(name, address))
         .isInstanceOf(RequestRefused.class)
         .hasMessageContaining("TOO_MANY_ATTEMPTS");
   }

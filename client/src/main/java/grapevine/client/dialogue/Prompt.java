@@ -10,16 +10,8 @@ import java.util.Optional;
  * Asks one question at a time. {@code b}, {@code q} and {@code ?} always mean back, quit and help.
  * This class itself prints the help. It also echoes piped answers, to keep the transcript readable.
  */
-public final class Prompt {
+public record Prompt(LineSource input, Screen screen) {
   private static final int ANSWER_WIDTH = 16;
-
-  private final LineSource input;
-  private final Screen screen;
-
-  public Prompt(LineSource input, Screen screen) {
-    this.input = input;
-    this.screen = screen;
-  }
 
   public Reply ask(Question question) {
     Question fitting = fitting(question);

@@ -19,14 +19,8 @@ import javax.net.ssl.SSLSocket;
  * write them like that. The connection is still encrypted, unless the replica manager runs an older
  * release.
  */
-public final class ReplicaConnections {
+public record ReplicaConnections(ClusterTls tls) {
   private static final int CONNECT_MILLIS = 2_000;
-
-  private final ClusterTls tls;
-
-  public ReplicaConnections(ClusterTls tls) {
-    this.tls = tls;
-  }
 
   /**
    * Prepares a request. Follows no redirects, because the credential is for this replica manager

@@ -19,21 +19,11 @@ import java.util.regex.Pattern;
  * Finds out who sent a request: a guest, who has a signed id, or an account, which has a session.
  * The client keeps both and sends them with each request; a guest who has logged in sends both.
  */
-public final class Authenticator {
+public record Authenticator(GuestSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
   static final String GUEST = "Grapevine-Guest";
   public static final Duration COOKIE_LIFE = Duration.ofDays(365);
 
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +(\\S+)");
-
-  private final GuestSigner signer;
-  private final SessionSigner sessions;
-  private final LongSupplier nowMillis;
-
-  public Authenticator(GuestSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
-    this.signer = signer;
-    this.sessions = sessions;
-    this.nowMillis = nowMillis;
-  }
 
   /** Where the guest id comes from. This decides whether the reply hands it out. */
   enum Origin {

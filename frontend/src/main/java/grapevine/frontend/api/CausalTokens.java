@@ -18,19 +18,11 @@ import java.util.function.LongSupplier;
  * sends it with each request (R4). Several tokens are merged. If there is a header, the cookie is
  * ignored.
  */
-public final class CausalTokens {
+public record CausalTokens(TokenSigner signer, LongSupplier nowMillis) {
   static final String NAME = "Causal-Token";
   private static final String LAST_EVENT = "Last-Event-ID";
   private static final int TOKENS_MAX = 8;
   public static final Duration COOKIE_LIFE = Duration.ofDays(7);
-
-  private final TokenSigner signer;
-  private final LongSupplier nowMillis;
-
-  public CausalTokens(TokenSigner signer, LongSupplier nowMillis) {
-    this.signer = signer;
-    this.nowMillis = nowMillis;
-  }
 
   public Optional<Token> of(ApiRequest request) {
     List<String> texts = texts(request);

@@ -12,14 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * credential, which creates the first operator. The credential has its own header, because {@code
  * Authorization} carries the session.
  */
-public final class OperatorRights {
+public record OperatorRights(ClusterKey key) {
   static final String HEADER = "Grapevine-Credential";
-
-  private final ClusterKey key;
-
-  public OperatorRights(ClusterKey key) {
-    this.key = key;
-  }
 
   public void require(ClusterCall call) {
     CallerRights.require(

@@ -7,12 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Reads which processes were shut out. Used by one thread. */
-public final class RetiredProcesses implements AutoCloseable {
-  private final CommittedStates states;
-
-  public RetiredProcesses(CommittedStates states) {
-    this.states = states;
-  }
+public record RetiredProcesses(CommittedStates states) implements AutoCloseable {
 
   /** With the time up to which their invitations no longer count, in milliseconds. */
   public Map<ProcessIdentity, Long> now() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Makes one try of a mail. A mail about an order to an unconfirmed address takes one try more: the
  * first only has {@link AdmitMail} decided, so that all members count in one sequence.
  */
-public final class MailPerformer implements Performer {
+public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) implements Performer {
   /** The waits between the tries. Together they are nearly eight hours. */
   static final List<Duration> WAITS =
       Stream.of("5S", "30S", "2M", "5M", "15M", "30M", "1H", "2H", "4H")
@@ -36,16 +36,6 @@ public final class MailPerformer implements Performer {
   private static final long LOOK_AGAIN_MILLIS = 3_000;
 
   private static final String STALE = "Not sent: it is out of date, or the address was changed.";
-
-  private final MailSender sender;
-  private final MailKeys keys;
-  private final boolean isDemo;
-
-  public MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) {
-    this.sender = sender;
-    this.keys = keys;
-    this.isDemo = isDemo;
-  }
 
   /** What one state says about a task. Either it ends without a call, or it has a mail. */
   private record Draft(Attempt ending, Mail mail, Addressee to) {

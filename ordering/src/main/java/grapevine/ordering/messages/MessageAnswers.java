@@ -14,29 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers queries about notices and messages from one committed state. */
-public final class MessageAnswers {
-  private final NoticeReader notices;
-  private final MessageReader messages;
-  private final InboxReader inboxes;
-  private final ReviewReader reviews;
-  private final OrderAnswers orderAnswers;
-
-  public MessageAnswers(
-      CommittedState committed,
-      OrderReader orders,
-      OrderAnswers orderAnswers,
-      ReviewReader reviews) {
-    this.notices = new NoticeReader(committed);
-    this.messages = new MessageReader(committed);
-    this.inboxes = new InboxReader(committed, orders);
-    this.reviews = reviews;
-    this.orderAnswers = orderAnswers;
-  }
+public record MessageAnswers(
+    CommittedState committed, OrderReader orders, OrderAnswers orderAnswers, ReviewReader reviews) {
 
   public Answer answer(MessageQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MessageQuery.ListNotices list) {
       ListCursor before = PageCursor.NOTICES.decode(list.cursor());
-      return new MessageQuery.FoundNotices(notices.list(before, list.limit()));
+      return new MessageQuery.FoundNotices(new NoticeReader(committed).list(before, list.limit()));
     }
     if (query instanceof MessageQuery.ListOrderMessages list) {
       return orderAnswers.part(list.orderId(), list.viewer()).filter(Part::hasMessages).isEmpty()
@@ -50,30 +34,33 @@ public final class MessageAnswers {
     if (query instanceof MessageQuery.ListMessages list) {
       ListCursor before = PageCursor.INBOX.decode(list.cursor());
       return new MessageQuery.FoundMessages(
-          inboxes.list(list.viewer(), list.unread(), before, list.limit()));
+          new InboxReader(committed, orders)
+              .list(list.viewer(), list.unread(), before, list.limit()));
     }
 
     if (query instanceof MessageQuery.GetNotice get) {
-      return notices
+      return new NoticeReader(committed)
           .find(get.id())
           .<Answer>map(MessageQuery.FoundNotice::new)
           .orElse(new Answer.NotFound("NOT_FOUND", "there is no notice with this id"));
     }
     if (query instanceof MessageQuery.GetMessage get) {
-      return messages
+      return new MessageReader(committed)
           .find(get.id())
           .<Answer>map(found -> new MessageQuery.FoundMessage(found.message()))
           .orElse(new Answer.NotFound("NOT_FOUND", "there is no message with this id"));
     }
     if (query instanceof MessageQuery.FindUnread find) {
-      return new MessageQuery.FoundUnread(inboxes.unread(find.viewer(), find.ids()));
+      return new MessageQuery.FoundUnread(
+          new InboxReader(committed, orders).unread(find.viewer(), find.ids()));
     }
     return part((MessageQuery.GetOrderPart) query);
   }
 
   private Answer thread(String thread, String cursor, int limit) throws CommittedState.Outdated {
     ListCursor before = PageCursor.THREAD.decode(cursor);
-    return new MessageQuery.FoundMessages(messages.thread(thread, before, limit));
+    return new MessageQuery.FoundMessages(
+        new MessageReader(committed).thread(thread, before, limit));
   }
 
   private Answer part(MessageQuery.GetOrderPart get) throws CommittedState.Outdated {

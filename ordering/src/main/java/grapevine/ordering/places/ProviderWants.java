@@ -24,15 +24,9 @@ import java.util.Optional;
  * Reads the requests to providers, and the answers that the cluster has already. Each call reads
  * the newest committed state. Used by one thread.
  */
-public final class ProviderWants implements AutoCloseable {
+public record ProviderWants(CommittedStates states) implements AutoCloseable {
   /** The most requests of each kind that are read at the start. */
   private static final int LOOKED_AT = 500;
-
-  private final CommittedStates states;
-
-  public ProviderWants(CommittedStates states) {
-    this.states = states;
-  }
 
   /** The sequence number of the row that was executed last. */
   public long newest() {

@@ -15,19 +15,8 @@ import java.util.function.Supplier;
  * Gives the other members every photo that they lack, before this member leaves. That includes
  * unused ones, because an owner may have uploaded them a moment ago. Thread-safe.
  */
-public final class PhotoHandOver {
-  private final Photos photos;
-  private final PhotoClient client;
-  private final Supplier<List<URI>> peers;
-  private final Executor executor;
-
-  public PhotoHandOver(
-      Photos photos, PhotoClient client, Supplier<List<URI>> peers, Executor executor) {
-    this.photos = photos;
-    this.client = client;
-    this.peers = peers;
-    this.executor = executor;
-  }
+public record PhotoHandOver(
+    Photos photos, PhotoClient client, Supplier<List<URI>> peers, Executor executor) {
 
   /** From now on this member takes no photos, until the attempt is abandoned. */
   public Attempt begin() {

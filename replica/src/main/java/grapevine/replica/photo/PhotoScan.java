@@ -16,12 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the hashes of photos in the state. Thread-safe. */
-final class PhotoScan implements AutoCloseable {
-  private final QueryReader reader;
-
-  PhotoScan(QueryReader reader) {
-    this.reader = reader;
-  }
+record PhotoScan(QueryReader reader) implements AutoCloseable {
 
   /** The photos that one operation names. Costs one comparison for the rows of other features. */
   static List<String> namedBy(OperationRow row) {

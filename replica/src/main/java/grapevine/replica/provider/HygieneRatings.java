@@ -28,7 +28,7 @@ import okhttp3.Request;
  * <p>Each request blocks for up to eight seconds. An area needs several requests, a second apart.
  * So use this only in the background.
  */
-public final class HygieneRatings {
+public record HygieneRatings(ProviderClient line, HttpUrl base, Clock clock) {
   /** Restaurants, cafes and canteens; takeaways and sandwich shops. The API takes one at a time. */
   private static final List<Integer> BUSINESS_TYPES = List.of(1, 7844);
 
@@ -41,16 +41,6 @@ public final class HygieneRatings {
   private static final int YEAR_MIN = 1990;
   private static final int VALUE_CHARS = 40;
   private static final Pattern VALUE = Pattern.compile("[0-5]|[A-Za-z][A-Za-z ]+");
-
-  private final ProviderClient line;
-  private final HttpUrl base;
-  private final Clock clock;
-
-  HygieneRatings(ProviderClient line, HttpUrl base, Clock clock) {
-    this.line = line;
-    this.base = base;
-    this.clock = clock;
-  }
 
   private record Page(List<Inspection> inspections, int pages) {}
 

@@ -30,7 +30,7 @@ import okhttp3.Request;
  * <p>Calls block for up to 30 seconds. Only one call is possible at a time, and calls must be ten
  * seconds apart. So use this only in the background.
  */
-public final class Overpass {
+public record Overpass(ProviderClient line, HttpUrl interpreter, Clock clock) {
   private static final int ELEMENTS_MAX = 200;
   private static final int ADDRESSES_MAX = 50;
   private static final int TIMESTAMP_CHARS = 40;
@@ -56,16 +56,6 @@ public final class Overpass {
   private static final int STRAY_METRES = 2 * RADIUS_METRES;
 
   private static final String BRITISH_ISLES = "49.8,-8.7,60.9,1.8";
-
-  private final ProviderClient line;
-  private final HttpUrl interpreter;
-  private final Clock clock;
-
-  Overpass(ProviderClient line, HttpUrl interpreter, Clock clock) {
-    this.line = line;
-    this.interpreter = interpreter;
-    this.clock = clock;
-  }
 
   public ProviderResult<FoundArea> restaurants(Tile tile) {
     Coordinates centre = Coordinates.centreOf(tile);

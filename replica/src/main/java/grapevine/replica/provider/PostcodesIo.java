@@ -18,18 +18,8 @@ import okhttp3.Request;
  * <p>Finds the place of a postcode. Blocks for up to two seconds, so never call it on the core's
  * thread.
  */
-public final class PostcodesIo {
+public record PostcodesIo(ProviderClient line, HttpUrl base, Clock clock) {
   private static final int ERROR_CHARS = 100;
-
-  private final ProviderClient line;
-  private final HttpUrl base;
-  private final Clock clock;
-
-  PostcodesIo(ProviderClient line, HttpUrl base, Clock clock) {
-    this.line = line;
-    this.base = base;
-    this.clock = clock;
-  }
 
   public ProviderResult<ResolvedPostcode> resolve(Postcode postcode) {
     if (!postcode.hasPlace()) {

@@ -11,24 +11,10 @@ import java.util.function.Function;
 import okhttp3.Request;
 
 /** Asks one provider within its limits: once, or twice if the first failure may be temporary. */
-final class ProviderClient {
+record ProviderClient(
+    boolean isOffline, Limits limits, CallLimiter limiter, Transport transport, Pause pause) {
   /** A second attempt is made only if at least this much time is left. */
   private static final long ATTEMPT_MIN_MILLIS = 100;
-
-  private final boolean isOffline;
-  private final Limits limits;
-  private final CallLimiter limiter;
-  private final Transport transport;
-  private final Pause pause;
-
-  ProviderClient(
-      boolean isOffline, Limits limits, CallLimiter limiter, Transport transport, Pause pause) {
-    this.isOffline = isOffline;
-    this.limits = limits;
-    this.limiter = limiter;
-    this.transport = transport;
-    this.pause = pause;
-  }
 
   /** Blocks. If the reader rejects an answer, the breaker counts that as a failure too. */
   <T> ProviderResult<T> ask(Request request, Function<Answer, ProviderResult<T>> reader) {

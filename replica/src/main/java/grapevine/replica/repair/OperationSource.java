@@ -9,14 +9,8 @@ import java.util.Optional;
  * Gives executed operations to peers whose copies are damaged. Requests are so rare that one reader
  * is enough for all of them. Thread-safe.
  */
-public final class OperationSource implements AutoCloseable {
+public record OperationSource(QueryReader reader) implements AutoCloseable {
   public static final String PATH = "/internal/operations/";
-
-  private final QueryReader reader;
-
-  public OperationSource(QueryReader reader) {
-    this.reader = reader;
-  }
 
   /**
    * Returns the operation as a record, encoded as on the links. Empty if it is not executed here.

@@ -31,8 +31,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens the database. If it is damaged, or lacks records that the peers have discarded, it is first
  * repaired from a peer's snapshot, unless this could lose records that only this disk has (R18).
+ *
+ * @param patience how long to try peers that do not answer. After a power cut, all start at the
+ *     same time
  */
-public final class Recovery {
+public record Recovery(
+    ReplicaConfiguration configuration,
+    ClusterTls tls,
+    Map<String, HostPort> peers,
+    LongSupplier newIncarnation,
+    Duration patience) {
   public static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private static final String WANTED = "snapshot.wanted";
@@ -40,29 +48,6 @@ public final class Recovery {
   private static final long PAUSE_NANOS = 500_000_000;
   private static final int PROBE_BYTES = 64 << 10;
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-
-  private final ReplicaConfiguration configuration;
-  private final ClusterTls tls;
-  private final Map<String, HostPort> peers;
-  private final LongSupplier newIncarnation;
-  private final Duration patience;
-
-  /**
-   * @param patience how long to try peers that do not answer. After a power cut, all start at the
-   *     same time
-   */
-  public Recovery(
-      ReplicaConfiguration configuration,
-      ClusterTls tls,
-      Map<String, HostPort> peers,
-      LongSupplier newIncarnation,
-      Duration patience) {
-    this.configuration = configuration;
-    this.tls = tls;
-    this.peers = peers;
-    this.newIncarnation = newIncarnation;
-    this.patience = patience;
-  }
 
   /** Makes the next start fetch a snapshot, if the failure calls for one. */
   public static void want(Path data, ReplicaFailure failure) {

@@ -7,14 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets another feature ask for an account's password. A wrong one counts as a failed login. */
-public final class PasswordCheck {
-  private final Passwords passwords;
-  private final LoginAttempts attempts;
-
-  PasswordCheck(Passwords passwords, LoginAttempts attempts) {
-    this.passwords = passwords;
-    this.attempts = attempts;
-  }
+public record PasswordCheck(Passwords passwords, LoginAttempts attempts) {
 
   /** Refuses the request at its field {@code password} unless this is the account's. */
   public CompletableFuture<Void> require(ClusterCall call, String name, String password) {

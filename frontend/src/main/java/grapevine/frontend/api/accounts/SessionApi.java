@@ -32,18 +32,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/sessions}: logging in and out, and who the caller is. */
-final class SessionApi {
-  private final CallHandler calls;
-  private final Passwords passwords;
-  private final SessionSigner signer;
-  private final LoginAttempts attempts;
-
-  SessionApi(CallHandler calls, Passwords passwords, LoginAttempts attempts, SessionSigner signer) {
-    this.calls = calls;
-    this.passwords = passwords;
-    this.signer = signer;
-    this.attempts = attempts;
-  }
+record SessionApi(
+    CallHandler calls, Passwords passwords, LoginAttempts attempts, SessionSigner signer) {
 
   void addTo(Router router) {
     router

@@ -19,16 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code GET /metrics}. It needs a credential, because the port is public but sales figures are
  * not.
  */
-public final class MetricsApi {
-  private final FrontEndLoop loop;
-  private final FrontEndMetrics metrics;
-  private final ClusterKey key;
-
-  public MetricsApi(FrontEndLoop loop, FrontEndMetrics metrics, ClusterKey key) {
-    this.loop = loop;
-    this.metrics = metrics;
-    this.key = key;
-  }
+public record MetricsApi(FrontEndLoop loop, FrontEndMetrics metrics, ClusterKey key) {
 
   public void addTo(Router router) {
     router.getOpen(ProcessMetrics.PATH, this::scrape);

@@ -138,6 +138,13 @@ public final class Bounds {
     return List.copyOf(items);
   }
 
+  /** As {@link #list}, for texts that must not be blank. */
+  public static List<String> texts(String field, List<String> texts, int max, int maxChars) {
+    List<String> all = list(field, texts, max);
+    all.forEach(text -> required(field, text, maxChars));
+    return all;
+  }
+
   /** Refuses a text that is not a time in RFC 3339. Null is allowed. */
   public static String time(String field, String text) {
     try {

@@ -49,10 +49,8 @@ public record OpeningHours(
     }
     week = week.stream().map(List::copyOf).toList();
     dates = Bounds.list("dates", dates, Bounds.SPECIAL_DATES);
-    if (lastOrdersMinutes != null
-        && (lastOrdersMinutes < 1 || lastOrdersMinutes > Bounds.LAST_ORDERS_MINUTES)) {
-      throw new IllegalArgumentException(
-          "lastOrdersMinutes must be from 1 to " + Bounds.LAST_ORDERS_MINUTES);
+    if (lastOrdersMinutes != null) {
+      Bounds.number("lastOrdersMinutes", lastOrdersMinutes, 1, Bounds.LAST_ORDERS_MINUTES);
     }
   }
 

@@ -101,8 +101,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       implements DeliveryQuery<FoundOffers> {
     public ListOffersNear {
       Bounds.present("area", area);
-      Bounds.number("limit", limit, 1, MAX_LIMIT);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+      Bounds.page(limit, cursor);
     }
   }
 

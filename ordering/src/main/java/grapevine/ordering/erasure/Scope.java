@@ -22,8 +22,7 @@ public record Scope(
 
   public Scope {
     Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
-    guestIds = Bounds.list("guestIds", guestIds, IDS_MAX);
-    guestIds.forEach(id -> Bounds.required("guestIds", id, Bounds.ID_CHARS));
+    guestIds = Bounds.texts("guestIds", guestIds, IDS_MAX, Bounds.ID_CHARS);
     orderIds = Bounds.list("orderIds", orderIds, IDS_MAX);
     orderIds.forEach(CanonicalHash::requireOrderId);
   }

@@ -20,7 +20,6 @@ public record MarkRead(String inbox, List<String> ids, long atMillis) implements
 
   public MarkRead {
     Bounds.required("inbox", inbox, Bounds.THREAD_CHARS);
-    ids = Bounds.list("ids", ids, Bounds.MESSAGES);
-    ids.forEach(id -> Bounds.required("ids", id, Bounds.ID_CHARS));
+    ids = Bounds.texts("ids", ids, Bounds.MESSAGES, Bounds.ID_CHARS);
   }
 }

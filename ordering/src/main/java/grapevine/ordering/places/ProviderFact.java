@@ -153,8 +153,7 @@ public sealed interface ProviderFact extends Operation {
         requirePosition(latitude, longitude);
       }
       Bounds.required("source", source, Bounds.NAME_CHARS);
-      addresses = Bounds.list("addresses", addresses, Bounds.ADDRESSES);
-      addresses.forEach(line -> Bounds.required("addresses", line, Bounds.NOTE_CHARS));
+      addresses = Bounds.texts("addresses", addresses, Bounds.ADDRESSES, Bounds.NOTE_CHARS);
     }
 
     public boolean hasPosition() {
@@ -175,8 +174,7 @@ public sealed interface ProviderFact extends Operation {
 
     public AreaLoaded {
       Bounds.present("tile", tile);
-      sources = Bounds.list("sources", sources, Bounds.SOURCES);
-      sources.forEach(source -> Bounds.required("sources", source, Bounds.NAME_CHARS));
+      sources = Bounds.texts("sources", sources, Bounds.SOURCES, Bounds.NAME_CHARS);
       restaurantIds = Bounds.list("restaurantIds", restaurantIds, Bounds.AREA_RESTAURANTS);
       restaurantIds.forEach(RestaurantFound::requireId);
     }
@@ -228,8 +226,7 @@ public sealed interface ProviderFact extends Operation {
       requireId(restaurantId);
       Bounds.required("name", name, Bounds.NAME_CHARS);
       requirePosition(latitude, longitude);
-      cuisines = Bounds.list("cuisines", cuisines, Bounds.CUISINES);
-      cuisines.forEach(cuisine -> Bounds.required("cuisines", cuisine, Bounds.NAME_CHARS));
+      cuisines = Bounds.texts("cuisines", cuisines, Bounds.CUISINES, Bounds.NAME_CHARS);
       if (hours != null) {
         hours.week().forEach(day -> Bounds.list("hours", day, Bounds.SPANS_A_DAY));
       }

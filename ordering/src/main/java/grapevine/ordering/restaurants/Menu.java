@@ -82,36 +82,29 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     /** The same dish while only so many portions are left. */
     public Item limitedTo(int portions) {
-      return new Item(
-          id,
-          name,
-          pricePence,
-          diet,
-          allergens,
-          inStock && portions > 0,
-          portions,
-          options,
-          description,
-          allergensStated,
-          backAt);
+      return with(inStock && portions > 0, portions, backAt);
     }
 
     /** The dish at this time: one that had run out can be back. */
     public Item at(long atMillis) {
       return backAt == null || Rfc3339.toMillis(backAt) > atMillis
           ? this
-          : new Item(
-              id,
-              name,
-              pricePence,
-              diet,
-              allergens,
-              true,
-              portionsLeft,
-              options,
-              description,
-              allergensStated,
-              null);
+          : with(true, portionsLeft, null);
+    }
+
+    private Item with(boolean isInStock, Integer portions, String back) {
+      return new Item(
+          id,
+          name,
+          pricePence,
+          diet,
+          allergens,
+          isInStock,
+          portions,
+          options,
+          description,
+          allergensStated,
+          back);
     }
   }
 

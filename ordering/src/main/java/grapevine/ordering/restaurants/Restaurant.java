@@ -108,19 +108,7 @@ public record Restaurant(
 
   /** The same restaurant before anybody has told its menu. */
   public Restaurant withoutMenu() {
-    return new Restaurant(
-        id,
-        name,
-        cuisine,
-        position,
-        terms,
-        hours,
-        preparationMinutes,
-        new Menu(id, false, List.of()),
-        pausedUntilMillis,
-        real,
-        profile,
-        isListed);
+    return with(terms, hours, new Menu(id, false, List.of()), pausedUntilMillis, isListed);
   }
 
   /**
@@ -128,19 +116,7 @@ public record Restaurant(
    * decides itself.
    */
   public Restaurant onTheTelephone() {
-    return new Restaurant(
-        id,
-        name,
-        cuisine,
-        position,
-        terms.withoutMinimum(),
-        OpeningHours.always(),
-        preparationMinutes,
-        menu,
-        0,
-        real,
-        profile,
-        true);
+    return with(terms.withoutMinimum(), OpeningHours.always(), menu, 0, true);
   }
 
   /** Whether it is a real place whose owner has not told its menu. */
@@ -186,19 +162,26 @@ public record Restaurant(
    * @param isDemo whether the menu still contains invented dishes
    */
   public Restaurant runAs(Kitchen kitchen, boolean isDemo) {
+    Menu shown = new Menu(id, isDemo, kitchen.categories());
+    long paused = kitchen.pausedUntilMillis() == null ? 0 : kitchen.pausedUntilMillis();
+    return with(kitchen.terms(), kitchen.hours(), shown, paused, kitchen.listed() == null);
+  }
+
+  private Restaurant with(
+      DeliveryTerms fees, OpeningHours open, Menu dishes, long paused, boolean listed) {
     return new Restaurant(
         id,
         name,
         cuisine,
         position,
-        kitchen.terms(),
-        kitchen.hours(),
+        fees,
+        open,
         preparationMinutes,
-        new Menu(id, isDemo, kitchen.categories()),
-        kitchen.pausedUntilMillis() == null ? 0 : kitchen.pausedUntilMillis(),
+        dishes,
+        paused,
         real,
         profile,
-        kitchen.listed() == null);
+        listed);
   }
 
   /**

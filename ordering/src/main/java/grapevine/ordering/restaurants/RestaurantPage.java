@@ -30,15 +30,7 @@ public record RestaurantPage(
 
   /** A page that contains only our own data. */
   public RestaurantPage(List<RestaurantSummary> items, String nextCursor) {
-    this(items, nextCursor, false, List.of());
-  }
-
-  public RestaurantPage(
-      List<RestaurantSummary> items,
-      String nextCursor,
-      boolean degraded,
-      List<String> attributions) {
-    this(items, nextCursor, degraded, attributions, null);
+    this(items, nextCursor, false, List.of(), null);
   }
 
   RestaurantPage leadingTo(DemoTown town) {

@@ -42,8 +42,7 @@ public record RestaurantProfile(
 
   public RestaurantProfile {
     Bounds.required("name", name, Bounds.NAME_CHARS);
-    cuisines = Bounds.list("cuisines", cuisines, Bounds.CUISINES);
-    cuisines.forEach(cuisine -> Bounds.required("cuisines", cuisine, Bounds.NAME_CHARS));
+    cuisines = Bounds.texts("cuisines", cuisines, Bounds.CUISINES, Bounds.NAME_CHARS);
     Bounds.optional("description", description, Bounds.TEXT_CHARS);
     Bounds.optional("address", address, Bounds.NOTE_CHARS);
     Bounds.optional("phone", phone, Bounds.NAME_CHARS);
@@ -56,12 +55,11 @@ public record RestaurantProfile(
     if (!delivery && !collection) {
       throw new IllegalArgumentException("delivery or collection must be true");
     }
-    requireRange("radiusMetres", radiusMetres, Bounds.DELIVERY_METRES);
-    outcodes = Bounds.list("outcodes", outcodes, Bounds.OUTCODES);
-    outcodes.forEach(outcode -> Bounds.required("outcodes", outcode, Bounds.ID_CHARS));
-    requireRange("preparationMinutes", preparationMinutes, Bounds.PREPARATION_MINUTES);
-    fallbackOutcodes = Bounds.list("fallbackOutcodes", fallbackOutcodes, Bounds.OUTCODES);
-    fallbackOutcodes.forEach(each -> Bounds.required("fallbackOutcodes", each, Bounds.ID_CHARS));
+    Bounds.number("radiusMetres", radiusMetres, 0, Bounds.DELIVERY_METRES);
+    outcodes = Bounds.texts("outcodes", outcodes, Bounds.OUTCODES, Bounds.ID_CHARS);
+    Bounds.number("preparationMinutes", preparationMinutes, 0, Bounds.PREPARATION_MINUTES);
+    fallbackOutcodes =
+        Bounds.texts("fallbackOutcodes", fallbackOutcodes, Bounds.OUTCODES, Bounds.ID_CHARS);
     if (latitude == null && outcodes.isEmpty()) {
       throw new IllegalArgumentException("outcodes are required without a position");
     }
@@ -116,12 +114,6 @@ public record RestaurantProfile(
         ? fallbackOutcodes.contains(outcode)
             || (postcode != null && postcode.outcode().equals(outcode))
         : outcodes.contains(outcode);
-  }
-
-  private static void requireRange(String field, int value, int max) {
-    if (value < 0 || value > max) {
-      throw new IllegalArgumentException(field + " must be from 0 to " + max);
-    }
   }
 
   /** Whether the food can reach the customer in this way. */

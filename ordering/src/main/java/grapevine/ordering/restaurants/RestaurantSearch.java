@@ -148,7 +148,8 @@ public record RestaurantSearch(Catalogue catalogue) {
             items,
             cursor.after(items.get(items.size() - 1).id()),
             shown.isDegraded(),
-            shown.attributions());
+            shown.attributions(),
+            null);
       }
       items.add(
           summary(
@@ -158,7 +159,7 @@ public record RestaurantSearch(Catalogue catalogue) {
               query.atMillis(),
               shown.isDegraded()));
     }
-    return new RestaurantPage(items, null, shown.isDegraded(), shown.attributions());
+    return new RestaurantPage(items, null, shown.isDegraded(), shown.attributions(), null);
   }
 
   private Wanted wanted(RestaurantQuery.FindRestaurants query) {

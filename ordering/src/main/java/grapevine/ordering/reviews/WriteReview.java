@@ -23,9 +23,7 @@ public record WriteReview(
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.present("by", by);
-    if (stars < 1 || stars > Bounds.STARS) {
-      throw new IllegalArgumentException("stars must be from 1 to " + Bounds.STARS);
-    }
+    Bounds.number("stars", stars, 1, Bounds.STARS);
     Bounds.optional("text", text, Bounds.TEXT_CHARS);
   }
 

@@ -24,8 +24,7 @@ public record SetShopAddress(String restaurantId, List<String> wishes, boolean o
 
   public SetShopAddress {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
-    wishes = Bounds.list("wishes", wishes, WISHES_MAX);
-    wishes.forEach(wish -> Bounds.required("wishes", wish, Bounds.ID_CHARS));
+    wishes = Bounds.texts("wishes", wishes, WISHES_MAX, Bounds.ID_CHARS);
   }
 
   /** The restaurant that has an address, or had it. */

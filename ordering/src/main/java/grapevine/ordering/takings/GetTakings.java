@@ -21,9 +21,7 @@ public record GetTakings(String restaurantId, Viewer viewer, String from, int da
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.present("viewer", viewer);
     Bounds.required("from", from, Bounds.NAME_CHARS);
-    if (days < 1 || days > DAYS_MAX) {
-      throw new IllegalArgumentException("days must be from 1 to " + DAYS_MAX);
-    }
+    Bounds.number("days", days, 1, DAYS_MAX);
   }
 
   public record FoundTakings(Takings takings) implements Answer {}

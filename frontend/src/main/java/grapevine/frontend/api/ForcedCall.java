@@ -4,10 +4,29 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Makes a forced update for a request, and turns its refusal into a problem. */
 public final class ForcedCall {
+  /** The refusals that need no detail. Strangers must not learn which courier has a claim. */
+  private static final Map<Class<? extends ForcedResult>, ProblemCode> CODES =
+      Map.of(
+          ForcedResult.NameTaken.class,
+          ProblemCode.NAME_TAKEN,
+          ForcedResult.ClaimLost.class,
+          ProblemCode.CLAIM_LOST,
+          ForcedResult.VoucherUsedUp.class,
+          ProblemCode.VOUCHER_USED_UP,
+          ForcedResult.VoucherTaken.class,
+          ProblemCode.VOUCHER_TAKEN,
+          ForcedResult.AccountGone.class,
+          ProblemCode.ACCOUNT_UNKNOWN,
+          ForcedResult.LinkGone.class,
+          ProblemCode.LINK_GONE,
+          ForcedResult.StaffFull.class,
+          ProblemCode.STAFF_FULL);
+
   private ForcedCall() {}
 
   /**
@@ -25,34 +44,15 @@ public final class ForcedCall {
   }
 
   private static Problem problem(ForcedResult result) {
-    if (result instanceof ForcedResult.NameTaken) {
-      return Problem.of(ProblemCode.NAME_TAKEN);
-    }
-    if (result instanceof ForcedResult.ClaimLost) {
-      // Strangers must not learn which courier has it.
-      return Problem.of(ProblemCode.CLAIM_LOST);
+    if (CODES.containsKey(result.getClass())) {
+      return Problem.of(CODES.get(result.getClass()));
     }
     if (result instanceof ForcedResult.SoldOut soldOut) {
       return soldOut(soldOut);
     }
-    if (result instanceof ForcedResult.VoucherUsedUp) {
-      return Problem.of(ProblemCode.VOUCHER_USED_UP);
-    }
-    if (result instanceof ForcedResult.VoucherTaken) {
-      return Problem.of(ProblemCode.VOUCHER_TAKEN);
-    }
     if (result instanceof ForcedResult.VoucherChanged) {
       return Problem.of(
           ProblemCode.PRICE_CHANGED, "The voucher's discount has changed. Ask for a new quote.");
-    }
-    if (result instanceof ForcedResult.AccountGone) {
-      return Problem.of(ProblemCode.ACCOUNT_UNKNOWN);
-    }
-    if (result instanceof ForcedResult.LinkGone) {
-      return Problem.of(ProblemCode.LINK_GONE);
-    }
-    if (result instanceof ForcedResult.StaffFull) {
-      return Problem.of(ProblemCode.STAFF_FULL);
     }
     if (result instanceof ForcedResult.PasswordChanged) {
       return Problem.of(ProblemCode.CREDENTIALS_WRONG, "The password has just been changed.");

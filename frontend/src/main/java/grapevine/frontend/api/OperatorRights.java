@@ -1,5 +1,6 @@
 package grapevine.frontend.api;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.Permission;
@@ -47,5 +48,13 @@ public record OperatorRights(ClusterKey key) {
     }
     credential.ifPresent(right -> call.admitCredential());
     return credential.isPresent();
+  }
+
+  /** Does the work only for an operator, once the cluster has the operators' queries (R26). */
+  public CallHandler.Work office(CallHandler.Work work) {
+    return call -> {
+      require(call);
+      return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> work.on(call));
+    };
   }
 }

@@ -3,6 +3,7 @@ package grapevine.frontend.api.cluster;
 import grapevine.common.Hash128;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.orders.PlaceOrderApi;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -25,15 +26,12 @@ record TestOrders(CallHandler calls) {
   private static final String NAME = "Test order";
   private static final Hash128 REQUEST = Hash128.of("grapevine/test-order/1");
 
-  /** The body has no fields yet. */
-  record Empty() {}
-
   void addTo(Router router) {
     router.post("/v1/cluster/test-orders", calls.firstWrite(this::place));
   }
 
   private CompletableFuture<Reply> place(ClusterCall call) {
-    var unused = call.body(Empty.class);
+    var unused = call.body(JsonBody.NoFields.class);
     Hash128 callId = call.callId();
     PlaceOrder facts = facts(callId, call.customer().id());
     return call.update(callId, REQUEST, facts)

@@ -213,12 +213,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
         new ErasureQuery.ListErasures(
             Paging.limit(parameters), Paging.cursor(parameters), calls.nowMillis());
     return calls.answer(
-        request,
-        call -> {
-          operators.require(call);
-          return call.whenOn(FeatureLevel.SIXTH)
-              .thenCompose(ready -> call.show(query, found -> page(call, found)));
-        });
+        request, operators.office(call -> call.show(query, found -> page(call, found))));
   }
 
   private Page page(ClusterCall call, ErasureQuery.FoundErasures found) {

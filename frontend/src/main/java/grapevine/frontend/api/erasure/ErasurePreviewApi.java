@@ -1,7 +1,7 @@
 package grapevine.frontend.api.erasure;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
@@ -38,15 +38,13 @@ record ErasurePreviewApi(CallHandler calls, OperatorRights operators) {
 
   private CompletableFuture<Reply> show(ApiRequest request) {
     ErasureQuery.FindScope find = meant(request.parameters());
-    return calls.answer(
-        request,
-        call -> {
-          operators.require(call);
-          return call.whenOn(FeatureLevel.SIXTH)
-              .thenCompose(ready -> call.ask(find))
-              .thenCompose(
-                  seen -> call.show(new ErasureQuery.GetPreview(seen.answer().scope()), Shown::of));
-        });
+    return calls.answer(request, operators.office(call -> preview(call, find)));
+  }
+
+  private static CompletableFuture<Reply> preview(ClusterCall call, ErasureQuery.FindScope find) {
+    return call.ask(find)
+        .thenCompose(
+            seen -> call.show(new ErasureQuery.GetPreview(seen.answer().scope()), Shown::of));
   }
 
   private static ErasureQuery.FindScope meant(QueryParameters parameters) {

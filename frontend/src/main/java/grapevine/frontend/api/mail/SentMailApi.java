@@ -1,7 +1,6 @@
 package grapevine.frontend.api.mail;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
@@ -21,7 +20,7 @@ record SentMailApi(CallHandler calls, OperatorRights operators, EmailApi email) 
 
   void addTo(Router router) {
     router
-        .get("/v1/mails", calls.endpoint(this::list))
+        .get("/v1/mails", calls.endpoint(operators.office(SentMailApi::list)))
         .post("/v1/mails/test", calls.firstWrite(this::test));
   }
 
@@ -53,11 +52,8 @@ record SentMailApi(CallHandler calls, OperatorRights operators, EmailApi email) 
     }
   }
 
-  private CompletableFuture<Reply> list(ClusterCall call) {
-    operators.require(call);
-    return call.whenOn(FeatureLevel.SIXTH)
-        .thenCompose(ready -> call.ask(new MailQuery.ListMails()))
-        .thenApply(SentMailApi::page);
+  private static CompletableFuture<Reply> list(ClusterCall call) {
+    return call.ask(new MailQuery.ListMails()).thenApply(SentMailApi::page);
   }
 
   private CompletableFuture<Reply> test(ClusterCall call) {

@@ -1,7 +1,6 @@
 package grapevine.frontend.api.office;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
@@ -92,12 +91,8 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
       ApiRequest request, OfficeQuery<A> query, Function<ClusterCall.Seen<A>, Object> body) {
     return calls.answer(
         request,
-        call -> {
-          operators.require(call);
-          return call.whenOn(FeatureLevel.SIXTH)
-              .thenCompose(ready -> call.ask(query))
-              .thenApply(seen -> Reply.json(200, body.apply(seen)));
-        });
+        operators.office(
+            call -> call.ask(query).thenApply(seen -> Reply.json(200, body.apply(seen)))));
   }
 
   private static Orders shown(ClusterCall.Seen<OfficeQuery.SoughtOrders> seen) {

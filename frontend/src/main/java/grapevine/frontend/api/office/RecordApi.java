@@ -2,7 +2,6 @@ package grapevine.frontend.api.office;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.Paging;
@@ -79,13 +78,7 @@ record RecordApi(CallHandler calls, OperatorRights operators) {
             OfficeApi.choice(parameters, "kind", Deed.Kind.values()).orElse(null),
             Paging.limit(parameters),
             Paging.cursor(parameters));
-    return calls.answer(
-        request,
-        call -> {
-          operators.require(call);
-          return call.whenOn(FeatureLevel.SIXTH)
-              .thenCompose(ready -> call.show(query, RecordApi::page));
-        });
+    return calls.answer(request, operators.office(call -> call.show(query, RecordApi::page)));
   }
 
   private static Page page(OfficeQuery.FoundRecord found) {

@@ -56,7 +56,8 @@ public record DishRequest(
         words("/diet", diet, DishDetails.DIETS, now.map(KitchenDish::diet).orElse(List.of())),
         words("/allergens", allergens, DishDetails.ALLERGENS, kept),
         onMenu == null ? now.map(KitchenDish::onMenu).orElse(true) : onMenu,
-        describedAs(now),
+        EditRefused.text(
+            "/description", description, now.map(KitchenDish::description), Bounds.TEXT_CHARS),
         isNoneStated(now),
         options == null ? keptOptions(now) : parsedOptions());
   }
@@ -86,18 +87,6 @@ public record DishRequest(
     return now.filter(dish -> dish.allergensStated() != null)
         .map(KitchenDish::options)
         .orElse(null);
-  }
-
-  private String describedAs(Optional<KitchenDish> now) {
-    if (description == null) {
-      return now.map(KitchenDish::description).orElse(null);
-    }
-    String text = description.strip();
-    EditRefused.unless(
-        TypedText.length(text) <= Bounds.TEXT_CHARS,
-        "/description",
-        "This can have at most " + Bounds.TEXT_CHARS + " characters.");
-    return text.isEmpty() ? null : text;
   }
 
   /** An owner who edits only the price of a dish says nothing about allergens. */
@@ -170,11 +159,7 @@ public record DishRequest(
     if (sent == null && now.isPresent()) {
       return now.get();
     }
-    EditRefused.unless(
-        sent != null && sent >= 0 && sent <= Bounds.DISH_PENCE,
-        pointer,
-        "This is required, from 0 to " + Bounds.DISH_PENCE + " pence.");
-    return sent;
+    return EditRefused.pence(pointer, sent);
   }
 
   private static List<String> words(

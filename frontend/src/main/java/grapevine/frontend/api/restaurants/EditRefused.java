@@ -1,6 +1,9 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.text.TypedText;
+import java.util.Optional;
 
 /** Refuses an edit of a restaurant, and names the field that is wrong. */
 final class EditRefused {
@@ -10,5 +13,22 @@ final class EditRefused {
     if (!isValid) {
       throw ProblemCode.EDIT_INVALID.refusedAt(pointer, otherwise);
     }
+  }
+
+  static String text(String pointer, String sent, Optional<String> now, int max) {
+    if (sent == null) {
+      return now.orElse(null);
+    }
+    String text = sent.strip();
+    unless(TypedText.length(text) <= max, pointer, "This can have at most " + max + " characters.");
+    return text.isEmpty() ? null : text;
+  }
+
+  static long pence(String pointer, Long sent) {
+    unless(
+        sent != null && sent >= 0 && sent <= Bounds.DISH_PENCE,
+        pointer,
+        "This is required, from 0 to " + Bounds.DISH_PENCE + " pence.");
+    return sent;
   }
 }

@@ -1,5 +1,7 @@
 package grapevine.frontend.api.restaurants;
 
+import static grapevine.frontend.api.restaurants.EditRefused.unless;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
@@ -51,12 +53,12 @@ public final class KitchenRequest {
       Map<String, List<List<String>>> special =
           dates == null ? now.datesToTemplate() : template(DATES, dates);
       special.keySet().forEach(Hours::requireDate);
-      require(
+      unless(
           special.size() <= Bounds.SPECIAL_DATES,
           DATES,
           "There can be at most " + Bounds.SPECIAL_DATES + " dates. Remove those that are past.");
       int last = lastOrdersMinutes == null ? lastOrders(now) : lastOrdersMinutes;
-      require(
+      unless(
           last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
           "/lastOrdersMinutes",
           "This must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
@@ -85,13 +87,13 @@ public final class KitchenRequest {
     private OpeningHours parsed() {
       OpeningHours parsed = read(HOURS, () -> OpeningHours.ofTemplate(week()));
       for (List<OpeningHours.Span> day : parsed.week()) {
-        require(
+        unless(
             day.size() <= Bounds.SPANS_A_DAY,
             HOURS,
             "A day can have at most " + Bounds.SPANS_A_DAY + " spans.");
       }
       Optional<String> overlap = parsed.overlappingDay();
-      require(overlap.isEmpty(), HOURS, "Two spans overlap on " + overlap.orElse("no day") + ".");
+      unless(overlap.isEmpty(), HOURS, "Two spans overlap on " + overlap.orElse("no day") + ".");
       return parsed;
     }
 
@@ -99,7 +101,7 @@ public final class KitchenRequest {
       if (hours instanceof String line) {
         return TypedWeek.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
       }
-      require(
+      unless(
           hours instanceof Map<?, ?> days && !days.isEmpty(),
           HOURS,
           "List the days when it opens.");
@@ -111,14 +113,14 @@ public final class KitchenRequest {
       if (sent instanceof String typed) {
         return read(pointer, () -> TypedHours.spans(typed));
       }
-      require(
+      unless(
           sent instanceof List<?> list && list.size() <= Bounds.SPANS_A_DAY,
           pointer,
           "This must be a list of at most " + Bounds.SPANS_A_DAY + " spans, or a text.");
       List<List<String>> spans = new ArrayList<>();
       for (Object span : (List<?>) sent) {
         String pointerOfSpan = pointer + "/" + spans.size();
-        require(
+        unless(
             span instanceof List<?> times
                 && times.size() == 2
                 && times.stream().allMatch(String.class::isInstance),
@@ -156,7 +158,7 @@ public final class KitchenRequest {
     }
     if (until.equals(TOMORROW)) {
       Optional<Long> opening = hours.openingTomorrow(nowMillis);
-      require(opening.isPresent(), "/until", "No opening is planned. Set the hours first.");
+      unless(opening.isPresent(), "/until", "No opening is planned. Set the hours first.");
       return opening.get();
     }
     long millis;
@@ -166,7 +168,7 @@ public final class KitchenRequest {
       throw ProblemCode.EDIT_INVALID.refusedAt(
           "/until", "This must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
     }
-    require(
+    unless(
         millis > nowMillis && millis <= nowMillis + TimeUnit.DAYS.toMillis(Bounds.PAUSE_DAYS),
         "/until",
         "This must be within the next " + Bounds.PAUSE_DAYS + " days.");
@@ -182,7 +184,7 @@ public final class KitchenRequest {
       if (zones == null) {
         return now;
       }
-      require(
+      unless(
           zones.size() <= Bounds.FEE_BANDS,
           "/zones",
           "There can be at most " + Bounds.FEE_BANDS + " zones.");
@@ -190,11 +192,11 @@ public final class KitchenRequest {
       for (int i = 0; i < zones.size(); i++) {
         Zone zone = zones.get(i);
         String pointer = "/zones/" + i;
-        require(zone != null, pointer, "A zone needs fromMetres, a fee and a minimum.");
-        requirePence(pointer + "/extraFeePence", zone.extraFeePence());
-        requirePence(pointer + "/minimumOrderPence", zone.minimumOrderPence());
+        unless(zone != null, pointer, "A zone needs fromMetres, a fee and a minimum.");
+        EditRefused.pence(pointer + "/extraFeePence", zone.extraFeePence());
+        EditRefused.pence(pointer + "/minimumOrderPence", zone.minimumOrderPence());
         int before = i == 0 ? 0 : zones.get(i - 1).fromMetres();
-        require(
+        unless(
             zone.fromMetres() > before && zone.fromMetres() <= Bounds.DELIVERY_METRES,
             pointer + "/fromMetres",
             "This must be more than in the zone before.");
@@ -203,33 +205,22 @@ public final class KitchenRequest {
     }
 
     void check() {
-      requirePence("/minimumOrderPence", minimumOrderPence);
-      require(
+      EditRefused.pence("/minimumOrderPence", minimumOrderPence);
+      unless(
           bands != null && !bands.isEmpty() && bands.size() <= Bounds.FEE_BANDS,
           "/bands",
           "Give from 1 to " + Bounds.FEE_BANDS + " bands.");
       for (int i = 0; i < bands.size(); i++) {
         Band band = bands.get(i);
         String pointer = "/bands/" + i;
-        require(band != null, pointer, "A band needs minimumAmountPence and feePence.");
-        requirePence(pointer + "/minimumAmountPence", band.minimumAmountPence());
-        requirePence(pointer + "/feePence", band.feePence());
-        require(
+        unless(band != null, pointer, "A band needs minimumAmountPence and feePence.");
+        EditRefused.pence(pointer + "/minimumAmountPence", band.minimumAmountPence());
+        EditRefused.pence(pointer + "/feePence", band.feePence());
+        unless(
             i == 0 || band.minimumAmountPence() > bands.get(i - 1).minimumAmountPence(),
             pointer + "/minimumAmountPence",
             "This must be more than in the band before.");
       }
     }
-
-    private static void requirePence(String pointer, Long pence) {
-      require(
-          pence != null && pence >= 0 && pence <= Bounds.DISH_PENCE,
-          pointer,
-          "This is required, from 0 to " + Bounds.DISH_PENCE + " pence.");
-    }
-  }
-
-  private static void require(boolean isValid, String pointer, String otherwise) {
-    EditRefused.unless(isValid, pointer, otherwise);
   }
 }

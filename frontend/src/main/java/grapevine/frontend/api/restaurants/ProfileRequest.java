@@ -86,18 +86,20 @@ public record ProfileRequest(
     boolean isCollection = or(collection, now.map(RestaurantProfile::collection), true);
     EditRefused.unless(
         isDelivery || isCollection, "/delivery", "Offer delivery, collection, or both.");
-    String called = text("/name", name, now.map(RestaurantProfile::name), Bounds.NAME_CHARS);
+    String called =
+        EditRefused.text("/name", name, now.map(RestaurantProfile::name), Bounds.NAME_CHARS);
     EditRefused.unless(called != null, "/name", "Give the restaurant's name.");
     return new RestaurantProfile(
         called,
         knownCuisines(now),
-        text(
+        EditRefused.text(
             "/description",
             description,
             now.map(RestaurantProfile::description),
             Bounds.TEXT_CHARS),
-        text("/address", address, now.map(RestaurantProfile::address), Bounds.NOTE_CHARS),
-        text("/phone", phone, now.map(RestaurantProfile::phone), Bounds.NAME_CHARS),
+        EditRefused.text(
+            "/address", address, now.map(RestaurantProfile::address), Bounds.NOTE_CHARS),
+        EditRefused.text("/phone", phone, now.map(RestaurantProfile::phone), Bounds.NAME_CHARS),
         where.orElse(null),
         at,
         along,
@@ -121,16 +123,6 @@ public record ProfileRequest(
 
   private static <T> T or(T sent, Optional<T> now, T first) {
     return sent != null ? sent : now.orElse(first);
-  }
-
-  static String text(String pointer, String sent, Optional<String> now, int max) {
-    if (sent == null) {
-      return now.orElse(null);
-    }
-    String text = sent.strip();
-    EditRefused.unless(
-        TypedText.length(text) <= max, pointer, "This can have at most " + max + " characters.");
-    return text.isEmpty() ? null : text;
   }
 
   private static int number(String pointer, int value, int max) {

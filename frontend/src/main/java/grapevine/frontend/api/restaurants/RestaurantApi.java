@@ -19,7 +19,6 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
-import grapevine.ordering.text.TypedText;
 import grapevine.ordering.text.TypedWeek;
 import java.util.List;
 import java.util.Map;
@@ -126,8 +125,8 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
             .orElseThrow(() -> QueryParameters.refusal("postcode is required."));
     return new RestaurantQuery.FindRestaurants(
         PostcodeField.require(typed),
-        shortText(parameters, "cuisine"),
-        shortText(parameters, "q"),
+        parameters.text("cuisine", Bounds.NAME_CHARS).orElse(null),
+        parameters.text("q", Bounds.NAME_CHARS).orElse(null),
         parameters.flag("openNow"),
         sort(parameters),
         Paging.limit(parameters),
@@ -138,13 +137,5 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
   private static RestaurantSort sort(QueryParameters parameters) {
     return RestaurantSort.ofWord(parameters.sent("sort").orElse(RestaurantSort.DISTANCE.word()))
         .orElseThrow(() -> QueryParameters.refusal("sort must be distance, rating or fee."));
-  }
-
-  private static String shortText(QueryParameters parameters, String name) {
-    String text = parameters.text(name).orElse(null);
-    if (text != null && TypedText.length(text) > Bounds.NAME_CHARS) {
-      throw QueryParameters.refusal(name + " has at most " + Bounds.NAME_CHARS + " characters.");
-    }
-    return text;
   }
 }

@@ -66,8 +66,8 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
     Vat vat =
         new Vat(
             number == null ? now.number() : typedNumber(),
-            ProfileRequest.text("/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
-            ProfileRequest.text(
+            EditRefused.text("/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
+            EditRefused.text(
                 "/address", address, Optional.ofNullable(now.address()), Bounds.NOTE_CHARS),
             delivery,
             percents);

@@ -136,14 +136,13 @@ public record TakingsApi(CallHandler calls) {
     String restaurantId = PathIds.restaurant(request);
     return calls.answer(
         request,
-        call -> {
-          return CallerRights.require(call, Permission.MANAGE, restaurantId)
-              .thenCompose(
-                  allowed ->
-                      new PastOrders(call, restaurantId)
-                          .ofDays(days.from, days.to, FILE_ORDERS_MAX))
-              .thenApply(orders -> file(days, orders));
-        });
+        call ->
+            CallerRights.require(call, Permission.MANAGE, restaurantId)
+                .thenCompose(
+                    allowed ->
+                        new PastOrders(call, restaurantId)
+                            .ofDays(days.from, days.to, FILE_ORDERS_MAX))
+                .thenApply(orders -> file(days, orders)));
   }
 
   private static Reply file(Days days, List<Order> newestFirst) {

@@ -45,11 +45,6 @@ final class Diets {
 
   private Diets() {}
 
-  /** Of tags and other lists, in which a letter may mean anything. */
-  static List<String> read(String text) {
-    return read(text, Map.of()).diets();
-  }
-
   /** Of a cell or field for diets. The findings get what was not understood. */
   static List<String> read(String text, Findings findings, String where, Integer row) {
     return read(text, LETTERS, findings, where, row);

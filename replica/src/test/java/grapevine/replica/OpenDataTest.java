@@ -92,7 +92,7 @@ class OpenDataTest {
     RestaurantFound fresh = (RestaurantFound) area(List.of(found("node/1", 7L)), rated(5L)).get(0);
     assertThat(fresh.hygiene()).isNull();
     RestaurantFound before = fresh.rated(KNOWN);
-    FoundArea map = new FoundArea(TILE, List.of(found("node/1", 7L)), false, FETCHED, FETCHED);
+    FoundArea map = new FoundArea(TILE, List.of(found("node/1", 7L)), false, FETCHED);
     List<ProviderFact> facts =
         OpenData.area(AreaWanted.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
     assertThat(((RestaurantFound) facts.get(0)).hygiene()).isEqualTo(KNOWN);
@@ -103,7 +103,7 @@ class OpenDataTest {
     RestaurantFound second =
         (RestaurantFound) area(List.of(found("node/1", 4L, 5L)), rated(5L)).get(0);
     assertThat(second.fhrsId()).isEqualTo(5L);
-    FoundArea map = new FoundArea(TILE, List.of(found("node/1", 4L, 5L)), false, FETCHED, FETCHED);
+    FoundArea map = new FoundArea(TILE, List.of(found("node/1", 4L, 5L)), false, FETCHED);
     for (ProviderResult<HygieneArea> hygiene :
         List.of(rated(6L), ProviderResult.<HygieneArea>failed(FailureReason.TIMEOUT))) {
       assertThat(
@@ -209,7 +209,7 @@ class OpenDataTest {
 
   private static List<ProviderFact> area(
       List<FoundRestaurant> restaurants, ProviderResult<HygieneArea> hygiene) {
-    FoundArea found = new FoundArea(TILE, restaurants, false, FETCHED, FETCHED);
+    FoundArea found = new FoundArea(TILE, restaurants, false, FETCHED);
     return OpenData.area(AreaWanted.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
   }
 
@@ -232,7 +232,6 @@ class OpenDataTest {
         "24/7",
         takeaway,
         delivery,
-        List.of(),
         List.of(fhrsIds));
   }
 

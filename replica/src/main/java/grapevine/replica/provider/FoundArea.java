@@ -8,14 +8,10 @@ import java.util.List;
  *
  * @param isTruncated whether there may be more restaurants than were requested; the missing ones
  *     are not necessarily the furthest
- * @param mapAsOfMillis how new the map's own data was
  */
 public record FoundArea(
-    Tile tile,
-    List<FoundRestaurant> restaurants,
-    boolean isTruncated,
-    long mapAsOfMillis,
-    long fetchedAtMillis) {
+    Tile tile, List<FoundRestaurant> restaurants, boolean isTruncated, long fetchedAtMillis) {
+
   public FoundArea {
     restaurants = List.copyOf(restaurants);
   }

@@ -10,7 +10,6 @@ import java.util.Optional;
  *
  * @param osmId for example node/9000000001; each kind of element has its own numbers
  * @param openingHours the unchanged tag, empty if there is none; {@link #hours()} parses it
- * @param diets the diets of {@code diet:*} that the restaurant serves
  * @param fhrsIds the ids of its hygiene ratings according to the map, the most likely first
  */
 public record FoundRestaurant(
@@ -21,11 +20,10 @@ public record FoundRestaurant(
     String openingHours,
     Offer takeaway,
     Offer delivery,
-    List<String> diets,
     List<Long> fhrsIds) {
   public FoundRestaurant {
     cuisines = List.copyOf(cuisines);
-    diets = List.copyOf(diets);
+
     fhrsIds = List.copyOf(fhrsIds);
   }
 

@@ -21,8 +21,6 @@ record OsmElement(JsonNode element) {
   private static final int CUISINES_MAX = 10;
   private static final int CUISINE_CHARS = 40;
   private static final int NUMBER_CHARS = 40;
-  private static final List<String> DIETS =
-      List.of("gluten_free", "halal", "kosher", "vegan", "vegetarian");
   private static final List<String> AMENITIES = List.of("restaurant", "fast_food");
   private static final Pattern TYPE = Pattern.compile("node|way|relation");
   private static final Pattern FHRS_ID = Pattern.compile("[1-9][0-9]{0,9}");
@@ -51,7 +49,6 @@ record OsmElement(JsonNode element) {
             tag("opening_hours"),
             offer("takeaway"),
             offer("delivery"),
-            DIETS.stream().filter(diet -> isYes(offer("diet:" + diet))).toList(),
             fhrsIds()));
   }
 
@@ -94,10 +91,6 @@ record OsmElement(JsonNode element) {
       case "no" -> Offer.NO;
       default -> Offer.UNKNOWN;
     };
-  }
-
-  private static boolean isYes(Offer offer) {
-    return offer == Offer.YES || offer == Offer.ONLY;
   }
 
   /** A restaurant that shares its kitchen with another business has several. */

@@ -135,7 +135,6 @@ public record Overpass(ProviderClient line, HttpUrl interpreter, Clock clock) {
             tile,
             List.copyOf(restaurants.values()),
             body.path("elements").size() >= ELEMENTS_MAX,
-            mapAsOf(body).orElseThrow().toEpochMilli(),
             clock.millis()));
   }
 

@@ -14,8 +14,4 @@ public record ResolvedPostcode(
     POSTCODES_IO,
     OSM
   }
-
-  public String outcode() {
-    return postcode.outcode();
-  }
 }

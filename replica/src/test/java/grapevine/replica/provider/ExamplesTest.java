@@ -28,8 +28,6 @@ class ExamplesTest {
   /** Between the questions about two kinds of business. */
   private static final long NOW_AND_A_SECOND = NOW + 1_000;
 
-  private static final long MAP_AS_OF = NOW - 3_600_000;
-
   /** What is asked when an example answers, and what has to come of it. */
   private record Case(
       Function<Providers, ProviderResult<?>> question, ProviderResult<?> expected) {}
@@ -221,7 +219,7 @@ class ExamplesTest {
   }
 
   private static FoundArea area(Tile tile, List<FoundRestaurant> restaurants) {
-    return new FoundArea(tile, restaurants, false, MAP_AS_OF, NOW);
+    return new FoundArea(tile, restaurants, false, NOW);
   }
 
   /** The fifth is tagged as closed for good. */
@@ -235,7 +233,6 @@ class ExamplesTest {
             "Mo-Th 17:00-23:00; Fr-Sa 17:00-00:30; Su 17:00-22:30",
             Offer.YES,
             Offer.YES,
-            List.of("vegan", "vegetarian"),
             List.of(900001L)),
         new FoundRestaurant(
             "node/9000000002",
@@ -245,7 +242,6 @@ class ExamplesTest {
             "16:00-03:00",
             Offer.ONLY,
             Offer.UNKNOWN,
-            List.of(),
             List.of()),
         new FoundRestaurant(
             "relation/90000004",
@@ -255,7 +251,6 @@ class ExamplesTest {
             "24/7",
             Offer.UNKNOWN,
             Offer.UNKNOWN,
-            List.of(),
             List.of()),
         new FoundRestaurant(
             "way/900000003",
@@ -265,7 +260,6 @@ class ExamplesTest {
             "Tu-Su 12:00-14:30,17:30-22:00; Mo off; PH off",
             Offer.UNKNOWN,
             Offer.UNKNOWN,
-            List.of(),
             List.of()));
   }
 

@@ -52,8 +52,7 @@ class RatedRestaurantTest {
 
   private static RatedRestaurant joinedWith(List<Long> fhrsIds, Inspection... ratings) {
     FoundRestaurant restaurant =
-        new FoundRestaurant(
-            "node/1", "One", HERE, List.of(), "", Offer.YES, Offer.NO, List.of(), fhrsIds);
+        new FoundRestaurant("node/1", "One", HERE, List.of(), "", Offer.YES, Offer.NO, fhrsIds);
     List<RatedRestaurant> joined = RatedRestaurant.join(List.of(restaurant), List.of(ratings));
     assertThat(joined).hasSize(1);
     assertThat(joined.get(0).restaurant()).isEqualTo(restaurant);

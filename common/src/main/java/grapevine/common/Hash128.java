@@ -6,6 +6,7 @@ import grapevine.protocol.CallId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -101,6 +102,13 @@ public record Hash128(long high, long low) implements Comparable<Hash128> {
     }
     ByteBuffer digest = ByteBuffer.wrap(sha256.digest());
     return new Hash128(digest.getLong(), digest.getLong());
+  }
+
+  /** The hash of texts in UTF-8. */
+  public static Hash128 ofText(String purpose, String... texts) {
+    byte[][] parts = new byte[texts.length][];
+    Arrays.setAll(parts, i -> texts[i].getBytes(StandardCharsets.UTF_8));
+    return of(purpose, parts);
   }
 
   private static void addPart(MessageDigest sha256, byte[] part) {

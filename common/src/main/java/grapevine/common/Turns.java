@@ -1,7 +1,6 @@
 package grapevine.common;
 
 import grapevine.protocol.MemberId;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +18,7 @@ public record Turns(String purpose, long graceMillis) {
   public List<MemberId> ranked(String key, Collection<MemberId> members) {
     record Weighed(long weight, MemberId member) {}
     return members.stream()
-        .map(each -> new Weighed(Hash128.of(purpose, utf8(key), utf8(each.name())).high(), each))
+        .map(each -> new Weighed(Hash128.ofText(purpose, key, each.name()).high(), each))
         .sorted(
             Comparator.comparingLong(Weighed::weight)
                 .thenComparing(each -> each.member().name())
@@ -36,9 +35,5 @@ public record Turns(String purpose, long graceMillis) {
   public boolean hasCome(MemberId me, String key, Collection<MemberId> members, long waitedMillis) {
     int rank = ranked(key, members).indexOf(me);
     return rank >= 0 && waitedMillis >= rank * graceMillis;
-  }
-
-  private static byte[] utf8(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -23,12 +23,12 @@ public final class CanonicalHash {
    * sends it.
    */
   public static Hash128 callId(String customerId, String idempotencyKey) {
-    return Hash128.of("grapevine/call/1", utf8(customerId), utf8(idempotencyKey));
+    return Hash128.ofText("grapevine/call/1", customerId, idempotencyKey);
   }
 
   /** The hash of a write that is not an order, made from the path and the body as received. */
   public static Hash128 requestHash(String path, byte[] body) {
-    return Hash128.of("grapevine/request/1", utf8(path), body);
+    return Hash128.of("grapevine/request/1", path.getBytes(StandardCharsets.UTF_8), body);
   }
 
   public static String orderId(Hash128 callId) {
@@ -73,10 +73,6 @@ public final class CanonicalHash {
       return Optional.empty();
     }
     return Hash128.parseBase32(orderId.substring(ORDER_PREFIX.length()));
-  }
-
-  private static byte[] utf8(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   public static void requireOrderId(String orderId) {

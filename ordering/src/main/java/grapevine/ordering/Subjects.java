@@ -4,7 +4,6 @@ import grapevine.common.Hash128;
 import grapevine.ordering.messages.Threads;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The keys under which operations are listed and watched. They are on disks, and replica managers
@@ -113,7 +112,7 @@ public final class Subjects {
 
   /** The call id of a fact's row, derived from the fact's key. */
   public static CallId ofFact(String key) {
-    Hash128 hash = Hash128.of("grapevine/fact/1", key.getBytes(StandardCharsets.UTF_8));
+    Hash128 hash = Hash128.ofText("grapevine/fact/1", key);
     return hash.toCallId();
   }
 

@@ -2,6 +2,10 @@ package grapevine.common.security;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -32,6 +36,33 @@ public final class MacKey {
     Mac mac = macs.get();
     mac.update(message, 0, length);
     return mac.doFinal();
+  }
+
+  /** The body followed by the first bytes of its MAC, in base64url. */
+  public String sign(byte[] body, int macBytes) {
+    byte[] signed = Arrays.copyOf(body, body.length + macBytes);
+    System.arraycopy(mac(body), 0, signed, body.length, macBytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+  }
+
+  /**
+   * The body of a text from {@link #sign}. Empty unless this key signed it, so nothing forged is
+   * ever parsed.
+   */
+  public Optional<byte[]> verify(String text, int macBytes) {
+    byte[] signed;
+    try {
+      signed = Base64.getUrlDecoder().decode(text);
+    } catch (IllegalArgumentException notBase64) {
+      return Optional.empty();
+    }
+    int length = signed.length - macBytes;
+    boolean isSigned =
+        length > 0
+            && MessageDigest.isEqual(
+                Arrays.copyOf(mac(signed, length), macBytes),
+                Arrays.copyOfRange(signed, length, signed.length));
+    return isSigned ? Optional.of(Arrays.copyOf(signed, length)) : Optional.empty();
   }
 
   private static Mac newMac(SecretKeySpec key) {

@@ -5,9 +5,8 @@ import grapevine.common.codec.ByteSource;
 import grapevine.common.codec.MalformedMessageException;
 import grapevine.common.codec.WireCodec;
 import grapevine.protocol.Token;
-import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -47,9 +46,7 @@ public final class TokenSigner {
     sink.putRaw(clusterId);
     sink.putLong(nowMillis + LIFETIME_MILLIS);
     sink.putBytes(WireCodec.encode(token), BODY_BYTES_MAX);
-    byte[] signed = sink.toBytes();
-    sink.putRaw(macOf(signed, signed.length));
-    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toBytes());
+    String text = key.sign(sink.toBytes(), MAC_BYTES);
     if (text.length() > TEXT_LENGTH_MAX) {
       throw new IllegalStateException(
           "a token of " + text.length() + " characters, but the limit is " + TEXT_LENGTH_MAX);
@@ -58,27 +55,18 @@ public final class TokenSigner {
   }
 
   public Verdict verify(String text, long nowMillis) {
-    if (text.length() > TEXT_LENGTH_MAX) {
-      return new Verdict.Refused(TokenRefusal.INVALID);
-    }
+    Optional<byte[]> signed =
+        text.length() > TEXT_LENGTH_MAX ? Optional.empty() : key.verify(text, MAC_BYTES);
     try {
-      return verify(Base64.getUrlDecoder().decode(text), nowMillis);
+      return signed.isEmpty()
+          ? new Verdict.Refused(TokenRefusal.INVALID)
+          : read(new ByteSource(signed.get()), nowMillis);
     } catch (IllegalArgumentException | MalformedMessageException e) {
       return new Verdict.Refused(TokenRefusal.INVALID);
     }
   }
 
-  // Checks the MAC first: before that, nothing of a token is believed or even parsed.
-  private Verdict verify(byte[] bytes, long nowMillis) throws MalformedMessageException {
-    int signedLength = bytes.length - MAC_BYTES;
-    if (signedLength <= 0) {
-      throw new MalformedMessageException("shorter than its signature");
-    }
-    byte[] shown = Arrays.copyOfRange(bytes, signedLength, bytes.length);
-    if (!MessageDigest.isEqual(macOf(bytes, signedLength), shown)) {
-      throw new MalformedMessageException("not signed by this cluster");
-    }
-    ByteSource source = new ByteSource(Arrays.copyOf(bytes, signedLength));
+  private Verdict read(ByteSource source, long nowMillis) throws MalformedMessageException {
     int version = source.readByte();
     byte[] cluster = source.readRaw(clusterId.length);
     if (version != VERSION || !Arrays.equals(cluster, clusterId)) {
@@ -90,9 +78,5 @@ public final class TokenSigner {
     byte[] body = source.readBytes(BODY_BYTES_MAX);
     source.requireEnd();
     return new Verdict.Valid(WireCodec.decodeToken(body));
-  }
-
-  private byte[] macOf(byte[] bytes, int length) {
-    return Arrays.copyOf(key.mac(bytes, length), MAC_BYTES);
   }
 }

@@ -6,7 +6,6 @@ import grapevine.common.security.KeyPurpose;
 import grapevine.common.tls.ProcessIdentity.Role;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,9 +41,7 @@ public record Invitation(
             .put(fingerprintBytes(Authority.of(key.requireWhole()).certificate().getPublicKey()))
             .put(name)
             .array();
-    byte[] code = Arrays.copyOf(text, text.length + MAC_BYTES);
-    System.arraycopy(mac(key, text), 0, code, text.length, MAC_BYTES);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(code);
+    return key.keyFor(KeyPurpose.INVITATION).sign(text, MAC_BYTES);
   }
 
   /** Reads a code without verifying it, which only a replica manager can do. */
@@ -72,11 +69,7 @@ public record Invitation(
 
   /** Whether it was made with this key. */
   static boolean isGenuine(String typed, ClusterKey key) {
-    byte[] bytes = bytes(typed);
-    int length = bytes.length - MAC_BYTES;
-    return MessageDigest.isEqual(
-        Arrays.copyOfRange(bytes, length, bytes.length),
-        Arrays.copyOf(mac(key, Arrays.copyOf(bytes, length)), MAC_BYTES));
+    return key.keyFor(KeyPurpose.INVITATION).verify(encoded(bytes(typed)), MAC_BYTES).isPresent();
   }
 
   boolean isOver(long nowMillis) {
@@ -93,10 +86,6 @@ public record Invitation(
 
   private static String encoded(byte[] bytes) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-  }
-
-  private static byte[] mac(ClusterKey key, byte[] text) {
-    return key.keyFor(KeyPurpose.INVITATION).mac(text);
   }
 
   // Mail and terminals break long lines, and pasting adds blanks.

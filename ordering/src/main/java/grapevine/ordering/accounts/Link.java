@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.cluster.SettingsFact;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -47,7 +46,7 @@ public record Link(
   }
 
   public static String idOf(String secret) {
-    return Hash128.of("grapevine/link/1", secret.getBytes(StandardCharsets.UTF_8)).hex();
+    return Hash128.ofText("grapevine/link/1", secret).hex();
   }
 
   /** The role of an account that is created by this link. */

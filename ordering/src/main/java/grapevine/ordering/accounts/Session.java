@@ -2,7 +2,6 @@ package grapevine.ordering.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The session of somebody who has logged in.
@@ -47,6 +46,6 @@ public record Session(
    * update can be looked up by it.
    */
   public static Hash128 endCallId(String sessionId) {
-    return Hash128.of("grapevine/session-end/1", sessionId.getBytes(StandardCharsets.UTF_8));
+    return Hash128.ofText("grapevine/session-end/1", sessionId);
   }
 }

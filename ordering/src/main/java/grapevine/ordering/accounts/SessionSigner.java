@@ -7,11 +7,8 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
 import grapevine.common.security.MacKey;
 import grapevine.common.security.TokenRefusal;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -40,10 +37,7 @@ public final class SessionSigner {
   }
 
   public String sign(Session session) {
-    byte[] body = Json.bytes(session);
-    byte[] signed = Arrays.copyOf(body, body.length + MAC_BYTES);
-    System.arraycopy(macOf(body, body.length), 0, signed, body.length, MAC_BYTES);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+    return key.sign(Json.bytes(session), MAC_BYTES);
   }
 
   /**
@@ -51,38 +45,22 @@ public final class SessionSigner {
    * it without the key. It is never the MAC of a session, because sessions begin with a brace.
    */
   public String linkSecret(Hash128 callId) {
-    byte[] named = ("link/" + callId.hex()).getBytes(StandardCharsets.UTF_8);
-    return HexFormat.of().formatHex(macOf(named, named.length), 0, LINK_BYTES);
+    return HexFormat.of().formatHex(key.mac("link/" + callId.hex()), 0, LINK_BYTES);
   }
 
   public Verdict verify(String text, long nowMillis) {
-    if (text.length() > TEXT_LENGTH_MAX) {
+    Optional<byte[]> body =
+        text.length() > TEXT_LENGTH_MAX ? Optional.empty() : key.verify(text, MAC_BYTES);
+    if (body.isEmpty()) {
       return new Verdict.Refused(TokenRefusal.INVALID);
     }
     try {
-      return verify(Base64.getUrlDecoder().decode(text), nowMillis);
-    } catch (IllegalArgumentException | JsonRefused e) {
+      Session session = Json.readOwn(body.get(), Session.class);
+      return session.expiresAtMillis() <= nowMillis
+          ? new Verdict.Refused(TokenRefusal.EXPIRED)
+          : new Verdict.Valid(session);
+    } catch (JsonRefused e) {
       return new Verdict.Refused(TokenRefusal.INVALID);
     }
-  }
-
-  // The MAC is checked first. Before that, the session is not even parsed.
-  private Verdict verify(byte[] bytes, long nowMillis) {
-    int length = bytes.length - MAC_BYTES;
-    if (length <= 0) {
-      return new Verdict.Refused(TokenRefusal.INVALID);
-    }
-    byte[] shown = Arrays.copyOfRange(bytes, length, bytes.length);
-    if (!MessageDigest.isEqual(macOf(bytes, length), shown)) {
-      return new Verdict.Refused(TokenRefusal.INVALID);
-    }
-    Session session = Json.readOwn(Arrays.copyOf(bytes, length), Session.class);
-    return session.expiresAtMillis() <= nowMillis
-        ? new Verdict.Refused(TokenRefusal.EXPIRED)
-        : new Verdict.Valid(session);
-  }
-
-  private byte[] macOf(byte[] bytes, int length) {
-    return Arrays.copyOf(key.mac(bytes, length), MAC_BYTES);
   }
 }

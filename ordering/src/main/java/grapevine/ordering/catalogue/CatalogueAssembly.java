@@ -11,7 +11,6 @@ import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.Sizes;
 import grapevine.ordering.restaurants.Slug;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +116,7 @@ final class CatalogueAssembly {
     String id = idOf(entry.postcode(), cuisine);
     List<String> names = menus.inventedNames().get(cuisine);
     String name = names.get(nameIndex % names.size()) + ", " + street(entry.place());
-    Hash128 seed = Hash128.of("grapevine/catalogue/1", id.getBytes(StandardCharsets.UTF_8));
+    Hash128 seed = Hash128.ofText("grapevine/catalogue/1", id);
     Position centre = new Position(entry.latitude(), entry.longitude());
     Position position =
         centre.movedBy(NEAREST_METRES + pick(seed, 0, SPREAD_METRES), pick(seed, 1, 360));
@@ -145,7 +144,7 @@ final class CatalogueAssembly {
    */
   Restaurant restaurantOf(RestaurantFound found, UnaryOperator<String> ourWord) {
     String id = found.restaurantId();
-    Hash128 seed = Hash128.of("grapevine/real/1", id.getBytes(StandardCharsets.UTF_8));
+    Hash128 seed = Hash128.ofText("grapevine/real/1", id);
     List<String> known = List.copyOf(menus.cuisines().keySet());
     String cuisine =
         found.cuisines().stream()

@@ -2,7 +2,6 @@ package grapevine.ordering.contacts;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Subjects;
-import java.nio.charset.StandardCharsets;
 
 /** The keys under which contacts are indexed. They are on disks, so they must never change. */
 public final class ContactKeys {
@@ -23,7 +22,6 @@ public final class ContactKeys {
 
   /** An id that shows nothing of what it is made from. */
   static String id(String prefix, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return prefix + "_" + Hash128.of("grapevine/contact/1", bytes).base32();
+    return prefix + "_" + Hash128.ofText("grapevine/contact/1", text).base32();
   }
 }

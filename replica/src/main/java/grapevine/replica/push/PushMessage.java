@@ -52,7 +52,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
         };
     // The next step must not replace the news that dishes are missing.
     String about = (occasion == Occasion.SHORTENED ? occasion : app) + " " + order.id();
-    String tag = Hash128.of("grapevine/push-tag/1", about.getBytes(StandardCharsets.UTF_8)).hex();
+    String tag = Hash128.ofText("grapevine/push-tag/1", about).hex();
     return new PushMessage(
         title(occasion, order), body(occasion, order, nowMillis), path, tag, app);
   }

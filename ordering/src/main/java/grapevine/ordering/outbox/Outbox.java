@@ -92,6 +92,11 @@ public final class Outbox {
     return proposal != null;
   }
 
+  /** Whether another member does the work, so that this one only looks for what is left. */
+  public boolean isStandingBy() {
+    return listed != null && selection.rank(listed) > 0 && running.isEmpty() && isIdle();
+  }
+
   MemberId me() {
     return me;
   }

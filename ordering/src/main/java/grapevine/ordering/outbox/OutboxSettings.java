@@ -26,5 +26,5 @@ public record OutboxSettings(
     int ofReceiverMax,
     int ofKindMax) {
   public static final OutboxSettings STANDARD =
-      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 3_000, 5_000, 500, 16, 96);
+      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 3_000, 5_000, 500, 16, 256);
 }

@@ -1,11 +1,8 @@
 package grapevine.ordering.outbox;
 
-import grapevine.common.Hash128;
 import grapevine.common.LastUsed;
-import grapevine.common.Turns;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.Listing;
-import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,7 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The part of an {@link Outbox} that picks the listed entries whose turn is this member's. */
+/**
+ * The part of an {@link Outbox} that picks the listed entries whose turn is this member's. The
+ * first member by name takes all work, and the others take what it has left for too long. Sharing
+ * the work would make three small batches of each large one, and every process would have to load
+ * and compile the code of all performers.
+ */
 final class Selection {
   /** So many entries of each cause are read in one look. */
   static final int OF_CAUSE_MAX = 128;
@@ -29,22 +31,15 @@ final class Selection {
 
   private final MemberId me;
   private final OutboxSettings settings;
-  private final Turns turns;
 
   /** Since when an entry of a cause is listed here, or since when an action's taker is gone. */
   private final Map<Listing, Long> sinceMillis = LastUsed.map(REMEMBERED);
 
   private final Map<Listing, Long> askedAtMillis = LastUsed.map(REMEMBERED);
 
-  /** This member's rank for each row, among {@link #ranked}. Each look needs hundreds of them. */
-  private final Map<CallId, Integer> ranks = LastUsed.map(REMEMBERED);
-
-  private List<MemberId> ranked = List.of();
-
   Selection(MemberId me, OutboxSettings settings) {
     this.me = me;
     this.settings = settings;
-    this.turns = new Turns("grapevine/outbox/1", settings.graceMillis());
   }
 
   /**
@@ -64,7 +59,7 @@ final class Selection {
       long patience = hasCursor ? 2 * settings.saveMillis() : 0;
       if (ofList.getOrDefault(entry.list(), 0) < OF_CAUSE_MAX
           && !isJustAsked(entry, now, waited)
-          && hasCome(entry, listed, Math.max(0, waited - patience))
+          && hasCome(listed, Math.max(0, waited - patience))
           && (!hasCursor || mayAdvance.test(entry))) {
         ofList.merge(entry.list(), 1, Integer::sum);
         askedAtMillis.put(entry, now);
@@ -87,27 +82,15 @@ final class Selection {
    */
   List<ActionEntry> actions(OutboxInput.Listed listed, Predicate<ActionEntry> mayTake, Room room) {
     List<ActionEntry> mine = new ArrayList<>();
-    List<ActionEntry> ofOthers = new ArrayList<>();
     for (ActionEntry entry : listed.taken()) {
       if (mayTake.test(entry) && isToBeTakenOver(entry, listed) && room.isFreeFor(entry)) {
         room.add(entry);
         mine.add(entry);
       }
     }
-    // Its own come first. Otherwise all members would want the same actions of an old backlog.
     for (ActionEntry entry : listed.wanted()) {
-      if (mayTake.test(entry) && room.isFreeFor(entry)) {
-        if (hasCome(entry.listing(), listed, 0)) {
-          room.add(entry);
-          mine.add(entry);
-        } else {
-          ofOthers.add(entry);
-        }
-      }
-    }
-    for (ActionEntry entry : ofOthers) {
       long waited = listed.nowMillis() - entry.dueAtMillis();
-      if (room.isFreeFor(entry) && hasCome(entry.listing(), listed, waited)) {
+      if (mayTake.test(entry) && room.isFreeFor(entry) && hasCome(listed, waited)) {
         room.add(entry);
         mine.add(entry);
       }
@@ -127,7 +110,7 @@ final class Selection {
     } else {
       overdue = Math.max(overdue, waited(entry.listing(), now) - settings.takeOverMillis());
     }
-    return overdue >= 0 && hasCome(entry.listing(), listed, overdue);
+    return overdue >= 0 && hasCome(listed, overdue);
   }
 
   /** A clock that is set back begins the wait again. */
@@ -135,14 +118,12 @@ final class Selection {
     return nowMillis - sinceMillis.merge(entry, nowMillis, Math::min);
   }
 
-  private boolean hasCome(Listing entry, OutboxInput.Listed listed, long waitedMillis) {
-    if (!listed.there().equals(ranked)) {
-      ranked = listed.there();
-      ranks.clear();
-    }
-    int rank =
-        ranks.computeIfAbsent(
-            entry.place().callId(), row -> turns.ranked(Hash128.of(row).hex(), ranked).indexOf(me));
-    return waitedMillis >= rank * settings.graceMillis();
+  /** How many members have their turn before this one. */
+  long rank(OutboxInput.Listed listed) {
+    return listed.there().stream().filter(other -> other.name().compareTo(me.name()) < 0).count();
+  }
+
+  private boolean hasCome(OutboxInput.Listed listed, long waitedMillis) {
+    return waitedMillis >= rank(listed) * settings.graceMillis();
   }
 }

@@ -231,6 +231,24 @@ class OutboxTest {
   }
 
   @Test
+  void the_first_member_takes_all_work_and_the_second_stands_by_until_the_first_is_gone() {
+    there = List.of(OTHER, ONE);
+    Member first = new Member(ONE);
+    Member second = new Member(OTHER);
+    List.of("a", "b", "c", "d").forEach(id -> want(id, id));
+
+    assertThat(second.look()).isEmpty();
+    assertThat(first.work()).hasSize(4);
+    assertThat(second.outbox.isStandingBy()).isTrue();
+    assertThat(first.outbox.isStandingBy()).isFalse();
+
+    there = List.of(OTHER);
+    want("e", "e");
+    assertThat(second.work()).hasSize(1);
+    assertThat(second.outbox.isStandingBy()).isFalse();
+  }
+
+  @Test
   void a_kind_without_a_performer_is_left_to_the_others() {
     there = List.of(ONE, OTHER);
     want("a", "till");

@@ -33,6 +33,7 @@ public final class OutboxJob {
 
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
   private static final Duration PAUSE_WITHOUT_MAJORITY = Duration.ofMillis(250);
+  private static final Duration PAUSE_STANDING_BY = Duration.ofMillis(500);
   private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Supplier<List<MemberId>> there;
@@ -101,6 +102,9 @@ public final class OutboxJob {
     long beganNanos = clock.nanos();
     look();
     hasJustLooked = !outbox.isProposing();
+    if (outbox.isStandingBy()) {
+      return PAUSE_STANDING_BY;
+    }
     nextLookNanos =
         beganNanos + Math.max(nextLookNanos - beganNanos, -BURST * GAP_NANOS) + GAP_NANOS;
     return outbox.isProposing()

@@ -10,9 +10,9 @@ find_flags() { # part; sets flags
     # The JVM's second compiler would take processor time from the cluster that is measured.
     benchmark) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
     # A larger young generation would leave too little for menus (docs/operations/limits.md).
-    replica) flags="-Xms320m -Xmx512m -Xmn128m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
+    replica) flags="-Xmx512m -XX:MaxNewSize=128m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
-    frontend) flags="-Xms256m -Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
+    frontend) flags="-Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
     # Enough for a full ledger. It takes only what it needs.
     standin) flags="-Xms16m -Xmx640m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:+ExitOnOutOfMemoryError" ;;
     # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
@@ -25,6 +25,10 @@ server_flags() {
   echo -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xshare:auto
   # Out of memory, a process answers some calls and loses others. It exits instead, so that the others are asked.
   echo -XX:+ExitOnOutOfMemoryError
+  # The heap begins small, so that a takeaway's cluster fits a small server. It grows in large steps, because each costs a full collection.
+  echo -Xms64m -XX:NewSize=24m -XX:MinHeapFreeRatio=60 -XX:MaxHeapFreeRatio=90
+  # The counters for jstat wake a thread twenty times a second.
+  echo -XX:-UsePerfData
   # What survives two collections belongs to an open order or a stream. Copying it thirteen more times only lengthens the pauses.
   echo -XX:MaxTenuringThreshold=2
   # Java's second compiler begins later with loops, so that it leaves out code that runs only at the start.

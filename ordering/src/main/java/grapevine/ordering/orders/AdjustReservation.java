@@ -2,14 +2,11 @@ package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
@@ -37,22 +34,10 @@ public record AdjustReservation(
     boolean mayCancel,
     long atMillis)
     implements ForcedOperation, OrderEvent {
-  static final OperationType TYPE =
-      new OperationType(
-          "adjust-reservation",
-          AdjustReservation.class,
-          OperationKind.ORDER_EVENT,
-          OrderEvent::index);
-
   public AdjustReservation {
     Bounds.required("orderId", orderId, Bounds.ID_CHARS);
     Objects.requireNonNull(to, "to");
     left = Collections.unmodifiableSortedMap(new TreeMap<>(left));
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   /** Its call id, and the hash of its request. */

@@ -1,11 +1,8 @@
 package grapevine.ordering.orders;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
 
 /**
@@ -17,18 +14,10 @@ import java.util.Locale;
  */
 public record HandOver(String orderId, String driver, Actor by, long atMillis)
     implements OrderEvent {
-  static final OperationType TYPE =
-      new OperationType("hand-over", HandOver.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
   public HandOver {
     CanonicalHash.requireOrderId(orderId);
     Bounds.optional("driver", driver, Bounds.ID_CHARS);
     Bounds.present("by", by);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -3,9 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
 
 /**
@@ -36,10 +34,6 @@ public record OrderCommand(
     @JsonInclude(JsonInclude.Include.NON_NULL) String deliveredBy,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean paidOnline)
     implements OrderEvent {
-  static final OperationType TYPE =
-      new OperationType(
-          "order-command", OrderCommand.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
   public OrderCommand {
     if (!CommandRuling.isEverAllowed(kind, by)) {
       throw new IllegalArgumentException(by + " may not " + kind.word() + " an order");

@@ -1,6 +1,9 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.state.OperationKind;
 import java.util.List;
 
 /** The operations of this feature. */
@@ -8,15 +11,20 @@ public final class OrderOperations {
   public static final List<OperationType> TYPES =
       List.of(
           PlaceOrder.TYPE,
-          OrderCommand.TYPE,
-          ShortenOrder.TYPE,
-          HandOver.TYPE,
-          PayAtDoor.TYPE,
-          RefundOrder.TYPE,
-          StartTelling.TYPE,
-          AdjustReservation.TYPE,
-          ReservePlaces.TYPE,
-          SetQuarterLimit.TYPE);
+          event("order-command", OrderCommand.class),
+          event("shorten-order", ShortenOrder.class),
+          event("hand-over", HandOver.class).since(FeatureLevel.SIXTH),
+          event("pay-at-door", PayAtDoor.class).since(FeatureLevel.SIXTH),
+          event("refund-order", RefundOrder.class).since(FeatureLevel.SIXTH),
+          event("start-telling", StartTelling.class).since(FeatureLevel.SIXTH),
+          event("adjust-reservation", AdjustReservation.class).since(FeatureLevel.SIXTH),
+          new OperationType("reserve-places", ReservePlaces.class).since(FeatureLevel.SIXTH),
+          new OperationType("set-quarter-limit", SetQuarterLimit.class)
+              .since(FeatureLevel.ABOVE_FIRST));
 
   private OrderOperations() {}
+
+  private static OperationType event(String name, Class<? extends Operation> type) {
+    return new OperationType(name, type, OperationKind.ORDER_EVENT, OrderEvent::index);
+  }
 }

@@ -1,11 +1,8 @@
 package grapevine.ordering.orders;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.state.OperationKind;
 
 /**
  * The customer of an unpaid order will pay at the door instead. It is a causal update, so it works
@@ -14,20 +11,11 @@ import grapevine.ordering.state.OperationKind;
  * @param method null if nobody has said how
  */
 public record PayAtDoor(String orderId, PaymentMethod method, long atMillis) implements OrderEvent {
-  static final OperationType TYPE =
-      new OperationType(
-          "pay-at-door", PayAtDoor.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
   public PayAtDoor {
     CanonicalHash.requireOrderId(orderId);
     if (method == PaymentMethod.ONLINE) {
       throw new IllegalArgumentException("method must be CASH or CARD_AT_DOOR");
     }
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,16 +1,13 @@
 package grapevine.ordering.orders;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
 
 /**
@@ -32,21 +29,12 @@ public record RefundOrder(
     implements ForcedOperation, OrderEvent {
   static final String EVENT = "REFUND";
 
-  static final OperationType TYPE =
-      new OperationType(
-          "refund-order", RefundOrder.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
   public RefundOrder {
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("refundId", refundId, Bounds.ID_CHARS);
     Bounds.number("pence", pence, 1, Bounds.PENCE);
     Bounds.present("by", by);
     Bounds.required("reason", reason, Bounds.NOTE_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

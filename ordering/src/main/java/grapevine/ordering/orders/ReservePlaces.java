@@ -1,11 +1,9 @@
 package grapevine.ordering.orders;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Query;
 import java.util.List;
 
@@ -14,8 +12,6 @@ import java.util.List;
  * hour. An order that is counted already is not counted again.
  */
 public record ReservePlaces(String restaurantId, List<Place> places) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("reserve-places", ReservePlaces.class);
-
   public record Place(String orderId, long quarter) {
     public Place {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);
@@ -25,11 +21,6 @@ public record ReservePlaces(String restaurantId, List<Place> places) implements 
   public ReservePlaces {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     places = Bounds.list("places", places, Query.MAX_LIMIT);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -3,9 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.state.OperationKind;
 import java.util.List;
 import java.util.Locale;
 
@@ -23,10 +21,6 @@ public record ShortenOrder(
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator)
     implements OrderEvent {
-  static final OperationType TYPE =
-      new OperationType(
-          "shorten-order", ShortenOrder.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
   /**
    * @param line the line's place in the order, from 0
    * @param quantity how many are left of it

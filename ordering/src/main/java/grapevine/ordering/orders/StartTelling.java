@@ -1,12 +1,9 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.state.OperationKind;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -16,10 +13,6 @@ import java.nio.charset.StandardCharsets;
  * @param status what the customer has seen already, and is not told
  */
 public record StartTelling(String orderId, OrderStatus status, long atMillis) implements Operation {
-  static final OperationType TYPE =
-      new OperationType(
-          "start-telling", StartTelling.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
   public StartTelling {
     CanonicalHash.requireOrderId(orderId);
     Bounds.present("status", status);
@@ -28,10 +21,5 @@ public record StartTelling(String orderId, OrderStatus status, long atMillis) im
   /** It comes from the order's id, so an order has one such row, however often it is sent. */
   public static Hash128 callIdOf(String orderId) {
     return Hash128.of("grapevine/start-telling/1", orderId.getBytes(StandardCharsets.UTF_8));
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 }

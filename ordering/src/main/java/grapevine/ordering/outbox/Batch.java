@@ -1,12 +1,10 @@
 package grapevine.ordering.outbox;
 
 import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.ArrayList;
@@ -19,8 +17,6 @@ import java.util.List;
  * @param steps forced operations that get no rows
  */
 public record Batch(List<Operation> steps) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("batch", Batch.class);
-
   /** The forced log takes commands of up to 256 KiB, which also hold a token. */
   static final int BYTES_MAX = 200 << 10;
 
@@ -29,11 +25,6 @@ public record Batch(List<Operation> steps) implements ForcedOperation {
 
   public Batch {
     steps = List.copyOf(steps);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

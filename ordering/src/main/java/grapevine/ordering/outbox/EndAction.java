@@ -1,10 +1,8 @@
 package grapevine.ordering.outbox;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
@@ -14,12 +12,6 @@ import java.util.Optional;
  */
 public record EndAction(String id, int turn, Attempt attempt, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("end-action", EndAction.class);
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
-  }
 
   @Override
   public boolean isPossible(CallId callId) {

@@ -1,12 +1,16 @@
 package grapevine.ordering.outbox;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
 /** The operations of this feature. */
 public final class OutboxOperations {
   public static final List<OperationType> TYPES =
-      List.of(Batch.TYPE, TakeAction.TYPE, EndAction.TYPE);
+      List.of(
+          new OperationType("batch", Batch.class).since(FeatureLevel.SIXTH),
+          new OperationType("take-action", TakeAction.class).since(FeatureLevel.SIXTH),
+          new OperationType("end-action", EndAction.class).since(FeatureLevel.SIXTH));
 
   private OutboxOperations() {}
 }

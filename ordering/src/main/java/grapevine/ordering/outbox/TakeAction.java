@@ -1,10 +1,8 @@
 package grapevine.ordering.outbox;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.Optional;
 
 /**
@@ -15,12 +13,6 @@ import java.util.Optional;
  */
 public record TakeAction(String id, int turn, String member, long untilMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("take-action", TakeAction.class);
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
-  }
 
   @Override
   public ForcedResult decide(ForcedState state) {

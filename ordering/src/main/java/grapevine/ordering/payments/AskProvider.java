@@ -1,26 +1,17 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: something may have changed at the provider, so the cluster asks it. Its webhooks and
  * returning customers cause only this. So their sequence and number do not matter.
  */
 public record AskProvider(String orderId, long atMillis) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("ask-provider", AskProvider.class);
-
   public AskProvider {
     CanonicalHash.requireOrderId(orderId);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

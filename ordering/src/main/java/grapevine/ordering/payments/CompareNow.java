@@ -1,11 +1,9 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
 
 /**
@@ -15,16 +13,9 @@ import grapevine.ordering.outbox.Action;
  *     compared every day. The cluster's own is not: a restored book may lack all its orders
  */
 public record CompareNow(String account, long atMillis) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("compare-now", CompareNow.class);
-
   public CompareNow {
     Bounds.present("account", account);
     Bounds.optional("account", account, Bounds.NOTE_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,12 +1,10 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: the book of an online order is opened, or follows what has become of the order.
@@ -24,16 +22,9 @@ public record FollowOrder(
     Long duePence,
     long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("follow-order", FollowOrder.class);
-
   public FollowOrder {
     Bounds.present("checkout", checkout);
     CanonicalHash.requireOrderId(checkout.orderId());
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

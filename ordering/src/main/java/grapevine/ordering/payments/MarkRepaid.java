@@ -1,25 +1,16 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /** Forced: the restaurant has given back by itself what a failed refund left owing. */
 public record MarkRepaid(String orderId, String refundId) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("mark-repaid", MarkRepaid.class);
-
   public MarkRepaid {
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("refundId", refundId, Bounds.ID_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,27 +1,18 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /** Forced: a try has found a case that the book does not show, or has found that it is over. */
 public record NoteCase(String orderId, MoneyCase noted, boolean isOver, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("note-case", NoteCase.class);
-
   public NoteCase {
     CanonicalHash.requireOrderId(orderId);
     Bounds.present("noted", noted);
     Bounds.present("kind", noted.kind());
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

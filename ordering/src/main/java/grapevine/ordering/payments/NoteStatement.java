@@ -1,11 +1,9 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.List;
 
 /**
@@ -18,16 +16,9 @@ import java.util.List;
 public record NoteStatement(
     String orderId, Statement statement, List<String> refused, boolean isOverdue, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("note-statement", NoteStatement.class);
-
   public NoteStatement {
     CanonicalHash.requireOrderId(orderId);
     refused = List.copyOf(refused);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,12 +1,10 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 
 /**
  * Forced: somebody has dealt with a {@link MoneyCase}.
@@ -15,16 +13,9 @@ import grapevine.ordering.OperationType;
  */
 public record TickOff(String orderId, String caseId, String restaurantId)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("tick-off", TickOff.class);
-
   public TickOff {
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("caseId", caseId, Bounds.NOTE_CHARS);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

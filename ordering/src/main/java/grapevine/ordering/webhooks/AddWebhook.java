@@ -1,12 +1,10 @@
 package grapevine.ordering.webhooks;
 
 import grapevine.common.Hash128;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,18 +25,11 @@ public record AddWebhook(
     String clusterId,
     long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("add-webhook", AddWebhook.class);
-
   public AddWebhook {
     Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("url", url, Webhook.URL_CHARS_MAX);
     Bounds.required("clusterId", clusterId, Bounds.ID_CHARS);
     types = Bounds.list("types", types, EventType.values().length);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   // The secret follows from the id, so nobody may choose it.

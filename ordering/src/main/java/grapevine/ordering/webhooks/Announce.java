@@ -1,12 +1,10 @@
 package grapevine.ordering.webhooks;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 import java.util.ArrayList;
@@ -19,18 +17,11 @@ import java.util.List;
 public record Announce(
     String orderId, String restaurantId, List<WebhookEvent> events, long atMillis)
     implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("announce", Announce.class);
-
   public Announce {
     CanonicalHash.requireOrderId(orderId);
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     events = List.copyOf(events);
     events.forEach(event -> Bounds.present("type", event.type()));
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

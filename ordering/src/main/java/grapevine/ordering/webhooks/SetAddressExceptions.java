@@ -1,11 +1,9 @@
 package grapevine.ordering.webhooks;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.List;
 
 /**
@@ -17,16 +15,8 @@ import java.util.List;
 public record SetAddressExceptions(List<String> addresses) implements ForcedOperation {
   public static final int COUNT_MAX = 100;
 
-  static final OperationType TYPE =
-      new OperationType("set-address-exceptions", SetAddressExceptions.class);
-
   public SetAddressExceptions {
     addresses = Bounds.list("addresses", addresses, COUNT_MAX);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,11 +1,9 @@
 package grapevine.ordering.webhooks;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,18 +12,11 @@ import java.util.List;
  * be removed, because that owner knows its secret.
  */
 public record SwitchWebhook(String id, Webhook.State to) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("switch-webhook", SwitchWebhook.class);
-
   public SwitchWebhook {
     Bounds.required("id", id, Bounds.ID_CHARS);
     if (to != Webhook.State.ON && to != Webhook.State.OFF && to != Webhook.State.REMOVED) {
       throw new IllegalArgumentException("to must be ON, OFF or REMOVED");
     }
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

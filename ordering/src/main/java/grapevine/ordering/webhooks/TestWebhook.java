@@ -1,12 +1,10 @@
 package grapevine.ordering.webhooks;
 
 import grapevine.common.Hash128;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 
@@ -16,16 +14,9 @@ import grapevine.ordering.outbox.Task;
  * @param call the call id of this update, from which the delivery has its id
  */
 public record TestWebhook(String id, Hash128 call, long atMillis) implements ForcedOperation {
-  static final OperationType TYPE = new OperationType("test-webhook", TestWebhook.class);
-
   public TestWebhook {
     Bounds.required("id", id, Bounds.ID_CHARS);
     Bounds.present("call", call);
-  }
-
-  @Override
-  public int level() {
-    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -37,15 +37,15 @@ class FavouritesTest {
 
   @Test
   void favourites_are_listed_newest_first_and_the_newest_word_counts_whenever_it_came() {
-    make("3", 3, new SetFavourite(CUSTOMER, INDIAN, true, 1));
-    make("5", 5, new SetFavourite(CUSTOMER, THAI, true, 1));
-    make("4", 4, new SetFavourite("c-other", THAI, false, 1));
-    make("2", 2, new SetFavourite(CUSTOMER, INDIAN, false, 1));
-    make("6", 6, new SetFavourite(CUSTOMER, "closed-for-ever", true, 1));
+    make("3", 3, new SetFavourite(CUSTOMER, INDIAN, true, 1, null));
+    make("5", 5, new SetFavourite(CUSTOMER, THAI, true, 1, null));
+    make("4", 4, new SetFavourite("c-other", THAI, false, 1, null));
+    make("2", 2, new SetFavourite(CUSTOMER, INDIAN, false, 1, null));
+    make("6", 6, new SetFavourite(CUSTOMER, "closed-for-ever", true, 1, null));
     assertThat(favourites()).containsExactly(THAI, INDIAN);
-    make("7", 7, new SetFavourite(CUSTOMER, THAI, false, 1));
+    make("7", 7, new SetFavourite(CUSTOMER, THAI, false, 1, null));
     assertThat(favourites()).containsExactly(INDIAN);
-    make("8", 8, new SetFavourite(CUSTOMER, THAI, true, 1));
+    make("8", 8, new SetFavourite(CUSTOMER, THAI, true, 1, null));
     assertThat(favourites()).containsExactly(THAI, INDIAN);
   }
 
@@ -79,7 +79,7 @@ class FavouritesTest {
     DishDetails off = new DishDetails("Sides", "Pilau rice", 1, List.of(), List.of(), false);
     make("e", 9, new KitchenEdit.EditDish(INDIAN, "pilau-rice", off, 1));
     assertThat(basket().missing()).contains(new Basket.Missing("pilau-rice", "Pilau rice", null));
-    assertThat(data.answer(new OrderQuery.GetBasket(orderId("o"), "c-other")))
+    assertThat(data.answer(new OrderQuery.GetBasket(orderId("o"), "c-other", null)))
         .isInstanceOf(Answer.NotFound.class);
   }
 
@@ -126,12 +126,12 @@ class FavouritesTest {
   }
 
   private List<String> favourites() {
-    return data.found(new RestaurantQuery.ListFavourites(CUSTOMER, 0)).page().items().stream()
+    return data.found(new RestaurantQuery.ListFavourites(CUSTOMER, 0, null)).page().items().stream()
         .map(RestaurantSummary::id)
         .toList();
   }
 
   private Basket basket() {
-    return data.found(new OrderQuery.GetBasket(orderId("o"), CUSTOMER)).basket();
+    return data.found(new OrderQuery.GetBasket(orderId("o"), CUSTOMER, null)).basket();
   }
 }

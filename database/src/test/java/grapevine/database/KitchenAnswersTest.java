@@ -84,14 +84,14 @@ class KitchenAnswersTest {
   @Test
   void a_dish_off_the_menu_cannot_be_ordered_and_one_switched_off_is_out_of_stock() {
     DishDetails rice = dish(RICE).details();
-    make("s", new KitchenEdit.SwitchDish(RESTAURANT, RICE, false, 1));
+    make("s", new KitchenEdit.SwitchDish(RESTAURANT, RICE, false, 1, null));
     assertThat(item(RICE).orElseThrow().inStock()).isFalse();
     assertThat(codes(quote(line(RICE, 1)))).contains(Code.ITEM_OUT_OF_STOCK);
     make("e", new KitchenEdit.EditDish(RESTAURANT, RICE, offMenu(rice), 1));
     assertThat(item(RICE)).isEmpty();
     assertThat(codes(quote(line(RICE, 1)))).containsExactly(Code.ITEM_UNKNOWN, Code.BELOW_MINIMUM);
     assertThat(dish(RICE).onMenu()).isFalse();
-    make("t", new KitchenEdit.SwitchDish(RESTAURANT, RICE, true, 1));
+    make("t", new KitchenEdit.SwitchDish(RESTAURANT, RICE, true, 1, null));
     assertThat(dish(RICE).inStock()).isTrue();
     assertThat(item(RICE)).isEmpty();
   }
@@ -149,7 +149,7 @@ class KitchenAnswersTest {
     List<LogRecord> edits = new ArrayList<>();
     edits.add(of(ME, 1, "a", 7, edit(details(rice, "A", 100))));
     edits.add(of(OTHER, 1, "b", 7, edit(details(rice, "B", 200))));
-    edits.add(of(ME, 2, "c", 5, new KitchenEdit.SwitchDish(RESTAURANT, RICE, false, 1)));
+    edits.add(of(ME, 2, "c", 5, new KitchenEdit.SwitchDish(RESTAURANT, RICE, false, 1, null)));
     edits.add(of(OTHER, 2, "d", 9, new KitchenEdit.SetPause(RESTAURANT, 5L, 1)));
     edits.add(of(ME, 3, "e", 8, new KitchenEdit.SetPause(RESTAURANT, null, 1)));
     edits.add(of(OTHER, 3, "f", 3, edit(details(rice, "too old", 300))));
@@ -183,7 +183,7 @@ class KitchenAnswersTest {
   @Test
   void an_edit_of_what_is_not_there_has_no_effect() {
     Kitchen before = kitchen();
-    make("a", new KitchenEdit.SwitchDish(RESTAURANT, "no-such-dish", false, 1));
+    make("a", new KitchenEdit.SwitchDish(RESTAURANT, "no-such-dish", false, 1, null));
     make("b", new KitchenEdit.SetPause("no-such-restaurant", EVENING * 2, 1));
     // Under the id of another call.
     make("c", new KitchenEdit.AddDish(RESTAURANT, dishId("d"), details("X", "Y", 1), 1));

@@ -44,7 +44,11 @@ final class KitchenKinds {
         KitchenEdit.SwitchDish.class,
         (some, call) ->
             new KitchenEdit.SwitchDish(
-                restaurant(some), some.pick(Universe.DISHES), some.chance(0.5), some.millis()));
+                restaurant(some),
+                some.pick(Universe.DISHES),
+                some.chance(0.5),
+                some.millis(),
+                null));
     all.put(
         KitchenEdit.SetHours.class,
         (some, call) ->

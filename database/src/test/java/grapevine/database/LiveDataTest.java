@@ -161,7 +161,7 @@ class LiveDataTest {
             null,
             0);
     assertThat(quote(request).orderable()).isTrue();
-    make(new KitchenEdit.SwitchDish(ANN, dish, false, NOW));
+    make(new KitchenEdit.SwitchDish(ANN, dish, false, NOW, null));
     assertThat(quote(request).orderable()).isFalse();
     make(new KitchenEdit.SetPause(ANN, NOW + 1, NOW));
     assertThat(summary(ANN).openNow()).isFalse();
@@ -361,6 +361,8 @@ class LiveDataTest {
         List.of("indian"),
         OpeningHours.always(),
         new HygieneRating("5", "2026-03-01"),
+        null,
+        null,
         fetchedAt);
   }
 

@@ -47,7 +47,7 @@ final class Looks {
     for (String customer : Universe.CUSTOMERS) {
       all.add(new OrderQuery.ListOrders(customer, LIMIT, null));
       all.add(new OrderQuery.ListOrders(customer, LIMIT, null, true));
-      all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW));
+      all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW, null));
       all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW, true));
     }
     Universe.RESTAURANTS.forEach(restaurant -> addOfRestaurant(restaurant, all));
@@ -89,7 +89,7 @@ final class Looks {
     all.add(new ListVouchers(null, null, LIMIT, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
-    OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
+    OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL, List.of());
     all.add(new DeliveryQuery.ListOffersNear(durham, LIMIT, null, Universe.NOW));
     all.add(
         new DeliveryQuery.ListOffersNear(OfferArea.of(List.of("ZE1")), LIMIT, null, Universe.NOW));
@@ -116,7 +116,7 @@ final class Looks {
     for (String customer : Universe.CUSTOMERS) {
       all.add(new MessageQuery.ListOrderMessages(order, Viewer.guest(customer), LIMIT, null));
       all.add(new OrderQuery.PrepareOrder(order, customer, basket(), Universe.NOW, true));
-      all.add(new OrderQuery.GetBasket(order, customer));
+      all.add(new OrderQuery.GetBasket(order, customer, null));
     }
   }
 

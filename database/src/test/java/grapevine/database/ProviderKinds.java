@@ -62,6 +62,8 @@ final class ProviderKinds {
             some.chance(0.5) ? List.of("indian") : List.of(),
             some.chance(0.5) ? OpeningHours.always() : null,
             some.chance(0.5) ? new HygieneRating("" + some.below(6), null) : null,
+            null,
+            null,
             some.millis())
         .serving(some.chance(0.3) ? some.pick(List.of(Service.values())) : null);
   }

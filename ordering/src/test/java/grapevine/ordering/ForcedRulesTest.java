@@ -167,7 +167,7 @@ class ForcedRulesTest {
 
   @Test
   void a_voucher_may_be_limited_for_each_customer() {
-    facts.decide(new IssueVoucher("LUCKY", 300, 9, 1, null));
+    facts.decide(new IssueVoucher("LUCKY", 300, 9, 1, null, null));
     assertThat(facts.decide(order("k1", "LUCKY", 300, line("a", 1)))).isEqualTo(DONE);
     assertThat(facts.decide(order("k2", "lucky", 300, line("a", 1))))
         .isEqualTo(new ForcedResult.VoucherUsedUp("LUCKY"));

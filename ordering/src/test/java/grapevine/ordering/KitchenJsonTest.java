@@ -60,7 +60,7 @@ class KitchenJsonTest {
             + DISH
             + ",\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SwitchDish("r", "d-1", false, 5),
+        new KitchenEdit.SwitchDish("r", "d-1", false, 5, null),
         "{\"op\":\"switch-dish\",\"restaurantId\":\"r\",\"itemId\":\"d-1\",\"inStock\":false,"
             + "\"atMillis\":5}");
     assertReadsBack(
@@ -71,7 +71,7 @@ class KitchenJsonTest {
         "{\"op\":\"set-terms\",\"restaurantId\":\"r\",\"minimumOrderPence\":7,"
             + "\"bands\":[{\"minimumAmountPence\":1,\"feePence\":2}],\"atMillis\":5}");
     assertReadsBack(
-        new SetFavourite("c", "r", true, 5),
+        new SetFavourite("c", "r", true, 5, null),
         "{\"op\":\"set-favourite\",\"customerId\":\"c\",\"restaurantId\":\"r\",\"on\":true,"
             + "\"atMillis\":5}");
   }
@@ -175,8 +175,8 @@ class KitchenJsonTest {
     for (Query<?> query :
         List.of(
             new RestaurantQuery.GetKitchen("r", viewer),
-            new RestaurantQuery.ListFavourites("c", 5),
-            new OrderQuery.GetBasket("o-1", "c"))) {
+            new RestaurantQuery.ListFavourites("c", 5, null),
+            new OrderQuery.GetBasket("o-1", "c", null))) {
       assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
     }
     Kitchen kitchen =

@@ -85,7 +85,7 @@ class RightsJsonTest {
         new KitchenEdit.SetStripeAccount("r", "acct_1", 5),
         "{'op':'set-stripe-account','restaurantId':'r','account':'acct_1','atMillis':5}");
     assertStoredAs(
-        new ChangeSettings(null, null, null, null, true),
+        new ChangeSettings(null, null, null, null, true, null, null, null),
         "{'op':'change-settings','onlinePayments':true}");
     assertStoredAs(
         new ShortenOrder("o", List.of(), null, 5, true),

@@ -17,7 +17,7 @@ class TimingTest {
 
   @Test
   void the_kitchen_sees_an_order_for_later_ten_minutes_before_it_has_to_begin() {
-    Arrival quoted = new Arrival("", "", 20, 10);
+    Arrival quoted = new Arrival("", "", 20, 10, null);
     assertThat(Timing.placed(quoted, "2026-12-24T15:00:00Z", NOON).dueAtMillis())
         .isEqualTo(NOON + (180 - 30 - 10) * MINUTE);
     assertThat(Timing.placed(quoted, "2026-12-24T12:40:00Z", NOON).dueAtMillis()).isNull();
@@ -50,6 +50,6 @@ class TimingTest {
     assertThat(arrival)
         .isEqualTo(
             new Arrival(
-                "2026-12-24T" + from + ":00.000Z", "2026-12-24T" + to + ":00.000Z", 20, 10));
+                "2026-12-24T" + from + ":00.000Z", "2026-12-24T" + to + ":00.000Z", 20, 10, null));
   }
 }

@@ -223,7 +223,7 @@ class VocabularyJsonTest {
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10}\
         """);
     assertReadsBack(
-        new IssueVoucher("LUCKY-7", 300, 10, 1, null),
+        new IssueVoucher("LUCKY-7", 300, 10, 1, null, null),
         Operation.class,
         """
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10,"each":1}\

@@ -16,9 +16,6 @@ record Sizes(
     int history,
     int open,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean retention) {
-  Sizes(int towns, int restaurants, int couriers, int history, int open) {
-    this(towns, restaurants, couriers, history, open, null);
-  }
 
   String asOptions() {
     return "--towns %s --restaurants %s --couriers %s --history %s --open %s%s"

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PastTest {
-  private final Country country = new Country(new Sizes(1, 1, 3, 2, 2));
+  private final Country country = new Country(new Sizes(1, 1, 3, 2, 2, null));
 
   @Test
   void all_couriers_are_approved_because_the_cluster_has_no_demo() throws IOException {

@@ -34,7 +34,7 @@ class PhotoUploadsTest {
     server.createContext("/", this::answer);
     server.start();
     var frontEnd = FrontEndAddress.parse("http://127.0.0.1:" + server.getAddress().getPort());
-    List<Restaurant> restaurants = new Country(new Sizes(1, 1, 1, 0, 0)).restaurants;
+    List<Restaurant> restaurants = new Country(new Sizes(1, 1, 1, 0, 0, null)).restaurants;
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     try {
       PhotoUploads uploads =

@@ -47,7 +47,7 @@ public final class OnlinePayments {
     this.frontEnd = frontEnd;
     provider = new ProviderInMemory(frontEnd::nowMillis);
     frontEnd.cluster().raiseLevel();
-    frontEnd.cluster().force(new ChangeSettings(null, null, null, null, true));
+    frontEnd.cluster().force(new ChangeSettings(null, null, null, null, true, null, null, null));
     PaymentProvider called = between.apply(provider);
     outbox =
         frontEnd

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RoundsTest {
   private static final Watch BOARD =
       Watch.changes("board", new Watched.Board("r1", Watched.Status.OPEN, Watched.LIST_MAX));
-  private static final OfferArea AREA = new OfferArea(Town.MIDDLE, 3_000);
+  private static final OfferArea AREA = new OfferArea(Town.MIDDLE, 3_000, List.of());
   private static final Watch NEAR = Watch.nearest("near", AREA);
   private static final Watch CLAIMED = Watch.changes("own", new Watched.Claimed("bob", 100, null));
 

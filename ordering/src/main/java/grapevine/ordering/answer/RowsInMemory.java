@@ -4,7 +4,6 @@ import grapevine.common.Json;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.cluster.ClusterFacts;
 import grapevine.ordering.cluster.ClusterFacts.LevelFact;
-import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.places.ProviderMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
@@ -14,7 +13,6 @@ import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.WrittenRows;
-import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -65,15 +63,6 @@ public final class RowsInMemory {
     try {
       return new QueryAnswering(me, CatalogueQueries.builtIn(), memory, ProviderMode.OFFLINE)
           .answer(query, stateAt(timestamps));
-    } catch (CommittedState.Outdated impossible) {
-      throw new IllegalStateException("there are no tables to be outdated", impossible);
-    }
-  }
-
-  /** Empty if the order was answered, or does not exist. */
-  public Optional<UnansweredOrders.Unanswered> unanswered(CallId order, Timestamps timestamps) {
-    try {
-      return UnansweredOrders.find(order, stateAt(timestamps));
     } catch (CommittedState.Outdated impossible) {
       throw new IllegalStateException("there are no tables to be outdated", impossible);
     }

@@ -31,23 +31,13 @@ public record ChangeSettings(
     }
   }
 
-  /** Leaves the public address, mail and retention as they are. */
-  public ChangeSettings(
-      Settings.Business business,
-      ServiceFee serviceFee,
-      Boolean openToCouriers,
-      Boolean postcodeLookups,
-      Boolean onlinePayments) {
-    this(business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, null, null, null);
-  }
-
   /** Leaves online payments as they are, too. */
   public ChangeSettings(
       Settings.Business business,
       ServiceFee serviceFee,
       Boolean openToCouriers,
       Boolean postcodeLookups) {
-    this(business, serviceFee, openToCouriers, postcodeLookups, null);
+    this(business, serviceFee, openToCouriers, postcodeLookups, null, null, null, null);
   }
 
   public static ChangeSettings ofRetention(Integer months) {

@@ -38,10 +38,6 @@ public record OfferArea(Position centre, int metres, List<String> districts) {
     }
   }
 
-  public OfferArea(Position centre, int metres) {
-    this(centre, metres, List.of());
-  }
-
   public static OfferArea of(List<String> districts) {
     return new OfferArea(null, METRES_USUAL, districts);
   }

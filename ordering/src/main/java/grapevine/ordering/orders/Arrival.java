@@ -19,8 +19,4 @@ public record Arrival(
     int preparationMinutes,
     int travelMinutes,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        Boolean travelUnknown) {
-  public Arrival(String from, String to, int preparationMinutes, int travelMinutes) {
-    this(from, to, preparationMinutes, travelMinutes, null);
-  }
-}
+        Boolean travelUnknown) {}

@@ -224,9 +224,6 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       String customerId,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean loggedIn)
       implements OrderQuery<FoundBasket> {
-    public GetBasket(String orderId, String customerId) {
-      this(orderId, customerId, null);
-    }
 
     public GetBasket {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);

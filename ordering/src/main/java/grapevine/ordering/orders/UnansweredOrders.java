@@ -51,7 +51,8 @@ public final class UnansweredOrders implements AutoCloseable {
      * several replica managers make it, it is one update.
      */
     public Update expiry() {
-      Hash128 hash = Hash128.of("grapevine/call/expire/1", utf8(orderId));
+      Hash128 hash =
+          Hash128.of("grapevine/call/expire/1", orderId.getBytes(StandardCharsets.UTF_8));
       Operation command =
           new OrderCommand(
               orderId,
@@ -66,10 +67,6 @@ public final class UnansweredOrders implements AutoCloseable {
           lamport,
           hash.low(),
           Payload.of(Json.bytes(command)));
-    }
-
-    private static byte[] utf8(String text) {
-      return text.getBytes(StandardCharsets.UTF_8);
     }
   }
 

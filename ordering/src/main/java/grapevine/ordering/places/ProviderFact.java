@@ -232,29 +232,6 @@ public sealed interface ProviderFact extends Operation {
       }
     }
 
-    /** A restaurant for which the map has no id of the agency. */
-    public RestaurantFound(
-        String restaurantId,
-        String name,
-        double latitude,
-        double longitude,
-        List<String> cuisines,
-        OpeningHours hours,
-        HygieneRating hygiene,
-        long fetchedAtMillis) {
-      this(
-          restaurantId,
-          name,
-          latitude,
-          longitude,
-          cuisines,
-          hours,
-          hygiene,
-          null,
-          null,
-          fetchedAtMillis);
-    }
-
     @Override
     public int level() {
       return only == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;

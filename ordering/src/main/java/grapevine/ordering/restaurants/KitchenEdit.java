@@ -160,10 +160,6 @@ public sealed interface KitchenEdit extends Operation {
       requireDish(restaurantId, itemId);
     }
 
-    public SwitchDish(String restaurantId, String itemId, boolean inStock, long atMillis) {
-      this(restaurantId, itemId, inStock, atMillis, null);
-    }
-
     @Override
     public int level() {
       return untilMillis == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;

@@ -83,9 +83,6 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
   record ListFavourites(
       String customerId, long atMillis, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean loggedIn)
       implements RestaurantQuery<FoundRestaurants> {
-    public ListFavourites(String customerId, long atMillis) {
-      this(customerId, atMillis, null);
-    }
 
     public ListFavourites {
       Bounds.required("customerId", customerId, Bounds.ID_CHARS);

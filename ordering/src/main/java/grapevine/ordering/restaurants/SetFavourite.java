@@ -33,11 +33,6 @@ public record SetFavourite(
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
   }
 
-  /** A guest's change. */
-  public SetFavourite(String customerId, String restaurantId, boolean on, long atMillis) {
-    this(customerId, restaurantId, on, atMillis, null);
-  }
-
   @Override
   public int level() {
     return byAccount == null ? FeatureLevel.FIRST : FeatureLevel.SIXTH;

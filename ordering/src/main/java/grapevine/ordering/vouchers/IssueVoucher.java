@@ -35,12 +35,8 @@ public record IssueVoucher(
     Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
   }
 
-  public IssueVoucher(String code, long discountPence, int limit, Integer each, Boolean spelled) {
-    this(code, discountPence, limit, each, spelled, null);
-  }
-
   public IssueVoucher(String code, long discountPence, int limit) {
-    this(code, discountPence, limit, null, null);
+    this(code, discountPence, limit, null, null, null);
   }
 
   @Override

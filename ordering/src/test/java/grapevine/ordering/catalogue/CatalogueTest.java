@@ -155,7 +155,7 @@ class CatalogueTest {
   void a_real_restaurant_states_nothing_about_the_dishes_that_are_invented_for_it() {
     RestaurantFound found =
         new RestaurantFound(
-            "osm-node-1", "Ann's", 54.767, -1.573, List.of("indian"), null, null, 7L);
+            "osm-node-1", "Ann's", 54.767, -1.573, List.of("indian"), null, null, null, null, 7L);
     assertThat(CATALOGUE.restaurantOf(found).kitchen().dishes())
         .isNotEmpty()
         .allMatch(

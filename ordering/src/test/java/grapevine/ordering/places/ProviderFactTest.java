@@ -106,6 +106,8 @@ class ProviderFactTest {
         List.of("indian"),
         OpeningHours.always(),
         new HygieneRating("5", null),
+        null,
+        null,
         fetchedAt);
   }
 }

@@ -106,7 +106,7 @@ class ForgottenTest {
     erase(Scope.ofGuest(GUEST));
 
     assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE, true))).isTrue();
-    assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE))).isFalse();
+    assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE, null))).isFalse();
   }
 
   @Test

@@ -195,7 +195,7 @@ class ProviderWorkerTest {
     return ProviderSource.Fetched.of(
         List.of(
             new RestaurantFound(
-                REAL, "Ann's", 54.7671, -1.5731, List.of("indian"), null, null, now),
+                REAL, "Ann's", 54.7671, -1.5731, List.of("indian"), null, null, null, null, now),
             new AreaLoaded(tile, List.of("osm"), List.of(REAL), now)));
   }
 

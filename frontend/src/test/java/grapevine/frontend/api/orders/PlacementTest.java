@@ -23,7 +23,7 @@ class PlacementTest {
     Placement later = placement("2027-01-16T18:00:00Z");
     assertThatThrownBy(() -> later.toOperation(prepared(quote(null))))
         .isInstanceOf(RequestRefused.class);
-    Arrival arrival = new Arrival("", "", 20, 0);
+    Arrival arrival = new Arrival("", "", 20, 0, null);
     assertThat(later.toOperation(prepared(quote(arrival))).timing().wantedAtMillis())
         .isEqualTo(1_800_122_400_000L);
     assertThat(placement(null).toOperation(prepared(quote(null))).timing()).isNull();

@@ -69,6 +69,9 @@ record Baskets(FrontEndApi api, String frontEnd, String postcode) {
         0,
         DELIVER_TO,
         "Please ring the bell twice.",
+        null,
+        null,
+        null,
         null);
   }
 

@@ -164,7 +164,9 @@ class MenuFiltersTest {
           List<Menu.Choice> choices =
               List.of(new Menu.Choice("c", choice, 0, null, allergens, null));
           List<Menu.Option> options = List.of(new Menu.Option("o", option, 1, 1, choices));
-          dishes.add(new Menu.Item("d", "Pizza", 1, List.of(), List.of(), true, options));
+          dishes.add(
+              new Menu.Item(
+                  "d", "Pizza", 1, List.of(), List.of(), true, null, options, null, true, null));
         }
       }
     }

@@ -151,6 +151,11 @@ final class ErasingDatabase implements AutoCloseable {
         note,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

@@ -76,7 +76,8 @@ class FavouritesTest {
         .containsExactly(
             new Basket.Missing("eaten-up", "Eaten up", null),
             new Basket.Missing("garlic-naan", "Garlic naan", "Extra garlic"));
-    DishDetails off = new DishDetails("Sides", "Pilau rice", 1, List.of(), List.of(), false);
+    DishDetails off =
+        new DishDetails("Sides", "Pilau rice", 1, List.of(), List.of(), false, null, null, null);
     make("e", 9, new KitchenEdit.EditDish(INDIAN, "pilau-rice", off, 1));
     assertThat(basket().missing()).contains(new Basket.Missing("pilau-rice", "Pilau rice", null));
     assertThat(data.answer(new OrderQuery.GetBasket(orderId("o"), "c-other", null)))
@@ -112,6 +113,11 @@ class FavouritesTest {
             0,
             0,
             4,
+            null,
+            null,
+            null,
+            null,
+            null,
             null,
             null,
             null,

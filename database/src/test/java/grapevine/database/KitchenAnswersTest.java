@@ -235,16 +235,26 @@ class KitchenAnswersTest {
   }
 
   private static DishDetails details(String category, String name, long pence) {
-    return new DishDetails(category, name, pence, List.of(), List.of("milk"), true);
+    return new DishDetails(
+        category, name, pence, List.of(), List.of("milk"), true, null, null, null);
   }
 
   private static DishDetails details(DishDetails of, String name, long pence) {
-    return new DishDetails(of.category(), name, pence, of.diet(), of.allergens(), true);
+    return new DishDetails(
+        of.category(), name, pence, of.diet(), of.allergens(), true, null, null, null);
   }
 
   private static DishDetails offMenu(DishDetails of) {
     return new DishDetails(
-        of.category(), of.name(), of.pricePence(), of.diet(), of.allergens(), false);
+        of.category(),
+        of.name(),
+        of.pricePence(),
+        of.diet(),
+        of.allergens(),
+        false,
+        null,
+        null,
+        null);
   }
 
   private static String dishId(String key) {

@@ -155,7 +155,15 @@ final class KitchenKinds {
 
   private static DishDetails dish(Universe some) {
     return new DishDetails(
-        "Sides", some.text(), 300L + some.below(2), List.of(), List.of("milk"), some.chance(0.7));
+        "Sides",
+        some.text(),
+        300L + some.below(2),
+        List.of(),
+        List.of("milk"),
+        some.chance(0.7),
+        null,
+        null,
+        null);
   }
 
   private static void addShops(Map<Class<? extends Operation>, Generator> all) {

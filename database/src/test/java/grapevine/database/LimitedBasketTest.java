@@ -265,6 +265,11 @@ class LimitedBasketTest {
         null,
         voucherUse,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

@@ -265,7 +265,8 @@ final class OperationKinds {
         some.millis(),
         saysWhen ? some.millis() : null,
         kind == OrderCommandKind.ACCEPT && some.chance(0.3) ? some.millis() : null,
-        kind == OrderCommandKind.DELIVER || kind == OrderCommandKind.FAIL ? account(some) : null);
+        kind == OrderCommandKind.DELIVER || kind == OrderCommandKind.FAIL ? account(some) : null,
+        null);
   }
 
   private static Operation registerName(Universe some) {

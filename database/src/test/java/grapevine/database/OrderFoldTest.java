@@ -61,6 +61,7 @@ class OrderFoldTest {
   }
 
   private static OrderCommand command(Actor by, OrderCommandKind kind, int minute, Long readyAt) {
-    return new OrderCommand(ORDER, null, by, kind, null, minute * MINUTE_MILLIS, readyAt, null);
+    return new OrderCommand(
+        ORDER, null, by, kind, null, minute * MINUTE_MILLIS, readyAt, null, null, null);
   }
 }

@@ -50,7 +50,16 @@ final class OrderRows extends DatabaseFixture {
     make(
         key + "-" + kind + "-" + atMillis,
         new OrderCommand(
-            Samples.orderId(key), CUSTOMER, by(kind), kind, null, atMillis, readyAt, null));
+            Samples.orderId(key),
+            CUSTOMER,
+            by(kind),
+            kind,
+            null,
+            atMillis,
+            readyAt,
+            null,
+            null,
+            null));
   }
 
   private static Actor by(OrderCommandKind kind) {

@@ -91,7 +91,8 @@ class OwnRestaurantsTest {
                 true,
                 3_000,
                 List.of(),
-                20),
+                20,
+                List.of()),
             1));
     return id;
   }

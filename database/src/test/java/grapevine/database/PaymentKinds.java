@@ -102,7 +102,7 @@ final class PaymentKinds {
     if (some.chance(0.7)) {
       return null;
     }
-    return some.chance(0.5) ? online() : new Billing(some.pick(AT_DOOR), null, null);
+    return some.chance(0.5) ? online() : new Billing(some.pick(AT_DOOR), null, null, null);
   }
 
   /** An online order. With {@link #paidBook}, it has a past that chance would seldom give it. */
@@ -164,7 +164,7 @@ final class PaymentKinds {
   }
 
   private static Billing online() {
-    return new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/");
+    return new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/", null);
   }
 
   private static String order(Universe some) {

@@ -109,6 +109,11 @@ final class Samples {
         null,
         null,
         timing,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

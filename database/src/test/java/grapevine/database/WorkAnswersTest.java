@@ -126,7 +126,9 @@ class WorkAnswersTest {
             null,
             day,
             null,
-            9 * day));
+            9 * day,
+            null,
+            null));
     rows.commit();
     for (String restaurant : new String[] {null, OrderRows.RESTAURANT}) {
       assertThat(offers(restaurant, 10, null, 2 * day).items()).isEmpty();

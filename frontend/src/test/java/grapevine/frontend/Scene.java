@@ -347,7 +347,7 @@ final class Scene {
   private Session session(String account, Role role, String customerId, long lifeMillis) {
     long now = frontEnd.nowMillis();
     String id = "s-" + UUID.randomUUID();
-    return new Session(id, account, account, role, customerId, now, now + lifeMillis);
+    return new Session(id, account, account, role, customerId, now, now + lifeMillis, null);
   }
 
   /** The name of the customer's account. */

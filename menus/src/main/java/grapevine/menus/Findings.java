@@ -54,7 +54,7 @@ final class Findings {
   }
 
   void left(Integer row, String name, Reason reason) {
-    left(new Left(row, name, reason));
+    left(new Left(row, name, reason, null));
   }
 
   /** For a price that gives no pence. */

@@ -12,9 +12,6 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
  */
 public record Left(
     Integer row, String name, Reason reason, @JsonInclude(Include.NON_NULL) String currency) {
-  public Left(Integer row, String name, Reason reason) {
-    this(row, name, reason, null);
-  }
 
   /** The first that fits is given. */
   public enum Reason {

@@ -171,8 +171,8 @@ class ColumnsTest {
     assertThat(dishes(menu)).containsExactly("Stew 950");
     assertThat(menu.left())
         .containsExactly(
-            new Left(3, "Cod", Left.Reason.PRICE_UNCLEAR),
-            new Left(4, "Total", Left.Reason.NOT_A_DISH));
+            new Left(3, "Cod", Left.Reason.PRICE_UNCLEAR, null),
+            new Left(4, "Total", Left.Reason.NOT_A_DISH, null));
   }
 
   @ParameterizedTest
@@ -197,7 +197,7 @@ class ColumnsTest {
   void a_first_dish_without_a_price_is_not_taken_for_column_names() {
     assertThat(
             read("Our spring list\nCrab;Portion;ask us\nChop;Grilled;9.00\nCod;Fried;8.00").left())
-        .containsExactly(new Left(2, "Crab", Left.Reason.PRICE_MISSING));
+        .containsExactly(new Left(2, "Crab", Left.Reason.PRICE_MISSING, null));
   }
 
   @Test

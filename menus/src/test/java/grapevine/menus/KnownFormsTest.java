@@ -76,7 +76,7 @@ class KnownFormsTest {
     assertThat(menu.dishes()).extracting(ImportedDish::name).containsExactly("Tea", "+ milk");
     assertThat(menu.dishes().get(0).section()).isEqualTo("Hot, brewed");
     assertThat(menu.dishes().get(0).options().get(0).name()).isEqualTo("Serving");
-    assertThat(menu.left()).containsExactly(new Left(6, "Tea", Left.Reason.PRICE_MISSING));
+    assertThat(menu.left()).containsExactly(new Left(6, "Tea", Left.Reason.PRICE_MISSING, null));
   }
 
   @Test

@@ -40,7 +40,8 @@ class PlainJsonTest {
             "[{'name': 'Tea', 'price': 2.5, 'category': 'Hot'}, {'name': 'Cake'}, {'name': 'Mints', 'price': 1}]");
 
     assertThat(dishes(menu)).containsExactly("Hot: Tea 250", "Mints 100");
-    assertThat(menu.left()).containsExactly(new Left(null, "Cake", Left.Reason.PRICE_MISSING));
+    assertThat(menu.left())
+        .containsExactly(new Left(null, "Cake", Left.Reason.PRICE_MISSING, null));
   }
 
   @Test

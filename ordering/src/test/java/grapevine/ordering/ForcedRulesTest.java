@@ -331,6 +331,11 @@ class ForcedRulesTest {
         null,
         use,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -358,6 +363,11 @@ class ForcedRulesTest {
         now.note(),
         now.voucherUse(),
         timing,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

@@ -119,7 +119,7 @@ class GeneratedInputsTest {
             ROUNDS,
             random -> {
               String id = "a-" + random.nextInt(100);
-              Session session = new Session("s", id, "Ann", Role.CUSTOMER, id, NOW, NOW + 1);
+              Session session = new Session("s", id, "Ann", Role.CUSTOMER, id, NOW, NOW + 1, null);
               signed.add(session);
               return signer.sign(session);
             })

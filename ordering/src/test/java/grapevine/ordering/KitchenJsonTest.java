@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /** Exact JSON of what kitchens and customers say: it is stored for ever. */
 class KitchenJsonTest {
   private static final DishDetails HALWA =
-      new DishDetails("Sweet", "Halwa", 390, List.of("vegan"), List.of("nuts"), true);
+      new DishDetails(
+          "Sweet", "Halwa", 390, List.of("vegan"), List.of("nuts"), true, null, null, null);
   static final RestaurantProfile PROFILE =
       new RestaurantProfile(
           "Ann's",
@@ -42,7 +43,8 @@ class KitchenJsonTest {
           false,
           3000,
           List.of(),
-          20);
+          20,
+          List.of());
   private static final String DISH =
       "{\"category\":\"Sweet\",\"name\":\"Halwa\",\"pricePence\":390,\"diet\":[\"vegan\"],"
           + "\"allergens\":[\"nuts\"],\"onMenu\":true}";
@@ -145,7 +147,11 @@ class KitchenJsonTest {
             List.of(),
             List.of(),
             true,
-            List.of(new Menu.Option("heat", "Heat", 1, 1, List.of(hot))));
+            null,
+            List.of(new Menu.Option("heat", "Heat", 1, 1, List.of(hot))),
+            null,
+            true,
+            null);
     Menu menu = new Menu("r", true, List.of(new Menu.Category("Mains", List.of(chana))));
     assertThat(new String(Json.bytes(menu, FeatureLevel.First.class), StandardCharsets.UTF_8))
         .isEqualTo(
@@ -186,7 +192,7 @@ class KitchenJsonTest {
             1,
             OpeningHours.always(),
             5L,
-            new DeliveryTerms(1, List.of(new DeliveryTerms.Band(1, 2)), 3),
+            new DeliveryTerms(1, List.of(new DeliveryTerms.Band(1, 2)), 3, List.of()),
             null,
             null);
     QuoteRequest request = new QuoteRequest("r", Service.COLLECTION, null, List.of(), null, 0);
@@ -200,7 +206,7 @@ class KitchenJsonTest {
   @Test
   void what_is_out_of_bounds_is_no_edit() {
     List<String> many = Collections.nCopies(21, "nuts");
-    assertThatThrownBy(() -> new DishDetails("c", "n", 1, many, List.of(), true))
+    assertThatThrownBy(() -> new DishDetails("c", "n", 1, many, List.of(), true, null, null, null))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new KitchenEdit.SetTerms("r", 1, List.of(), 1))
         .isInstanceOf(IllegalArgumentException.class);

@@ -138,7 +138,7 @@ class RightsJsonTest {
         "{'op':'set-favourite','customerId':'c','restaurantId':'r','on':true,'atMillis':5,'byAccount':true}");
     assertStoredAs(
         new OrderCommand(
-            "o", "c", Actor.COURIER, OrderCommandKind.DELIVER, null, 5, null, null, "a"),
+            "o", "c", Actor.COURIER, OrderCommandKind.DELIVER, null, 5, null, null, "a", null),
         "{'op':'order-command','orderId':'o','customerId':'c','by':'COURIER','kind':'DELIVER',"
             + "'reason':null,'atMillis':5,'deliveredBy':'a'}");
     assertStoredAs(

@@ -134,7 +134,7 @@ class VocabularyJsonTest {
       new DeliverTo("Ann", "1 Stockton Road", null, "07700 900000");
   private static final Postcode POSTCODE = new Postcode("DH1 3LE");
   private static final Quote QUOTE =
-      new Quote(List.of(LINE), 1700, 0, 250, 50, 0, 2000, true, List.of(), null);
+      new Quote(List.of(LINE), 1700, 0, 250, 50, 0, 2000, true, List.of(), null, null);
 
   @Test
   void a_placed_order_is_written_with_its_facts_in_a_fixed_order() {
@@ -185,7 +185,8 @@ class VocabularyJsonTest {
         "atMillis":5}\
         """);
     assertReadsBack(
-        new OrderCommand("o-1", "c", Actor.RESTAURANT, OrderCommandKind.DELAY, null, 5, 9L, null),
+        new OrderCommand(
+            "o-1", "c", Actor.RESTAURANT, OrderCommandKind.DELAY, null, 5, 9L, null, null, null),
         Operation.class,
         """
         {"op":"order-command","orderId":"o-1","customerId":"c","by":"RESTAURANT","kind":"DELAY","reason":null,\
@@ -424,7 +425,7 @@ class VocabularyJsonTest {
   @Test
   void a_page_of_restaurants_looks_as_the_api_promises() {
     assertReadsBack(
-        new RestaurantPage(List.of(restaurant()), null),
+        new RestaurantPage(List.of(restaurant()), null, false, List.of(), null),
         RestaurantPage.class,
         """
         {"items":[{"id":"r","name":"R","cuisines":["indian"],"distanceMetres":120,"openNow":true,"rating":null,\
@@ -451,7 +452,7 @@ class VocabularyJsonTest {
     QuoteIssue issue =
         new QuoteIssue(QuoteIssue.Code.ITEM_UNKNOWN, "/lines/0/itemId", "no such item");
     assertReadsBack(
-        new Quote(List.of(), 0, 0, 0, 0, 0, 0, false, List.of(issue), null),
+        new Quote(List.of(), 0, 0, 0, 0, 0, 0, false, List.of(issue), null, null),
         Quote.class,
         """
         {"lines":[],"subtotalPence":0,"discountPence":0,"deliveryFeePence":0,"serviceFeePence":0,"tipPence":0,\
@@ -592,7 +593,8 @@ class VocabularyJsonTest {
   void every_answer_reads_back() {
     List<Answer> answers =
         List.of(
-            new RestaurantQuery.FoundRestaurants(new RestaurantPage(List.of(restaurant()), "next")),
+            new RestaurantQuery.FoundRestaurants(
+                new RestaurantPage(List.of(restaurant()), "next", false, List.of(), null)),
             new RestaurantQuery.FoundRestaurant(
                 restaurant(),
                 KitchenJsonTest.PROFILE,
@@ -718,6 +720,11 @@ class VocabularyJsonTest {
         null,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -787,7 +794,11 @@ class VocabularyJsonTest {
             List.of("vegan"),
             List.of("mustard"),
             true,
-            List.of(heat));
+            null,
+            List.of(heat),
+            null,
+            true,
+            null);
     return new Menu("r", true, List.of(new Menu.Category("Mains", List.of(chana))));
   }
 }

@@ -129,7 +129,7 @@ class OutboxTest {
             null,
             null,
             null,
-            new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/"),
+            new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/", null),
             null);
     ReplicaCall call =
         new ReplicaCall.UpdateCall(1_000_000, update(ORDER, order), TestFrontEnd.DEADLINE_TICKS);

@@ -51,6 +51,11 @@ public record PersonalData(String name, String phone) {
         "Ask for " + name,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

@@ -294,6 +294,11 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
         null,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

@@ -66,7 +66,8 @@ final class Audience {
           String id = Country.hash(account.id() + now).hex();
           long end = now + SessionSigner.LIFETIME_MILLIS;
           Session session =
-              new Session(id, account.id(), account.name(), account.role(), account.id(), now, end);
+              new Session(
+                  id, account.id(), account.name(), account.role(), account.id(), now, end, null);
           return client("Authorization: Bearer " + sessions.sign(session));
         });
   }

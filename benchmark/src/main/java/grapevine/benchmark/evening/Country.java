@@ -145,7 +145,8 @@ final class Country {
             true,
             DELIVERY_METRES,
             List.of(),
-            PREPARATION_MINUTES);
+            PREPARATION_MINUTES,
+            List.of());
     List<MenuDish> menu = new ArrayList<>();
     for (int i = 20 + dice.nextInt(41); i > 0; i--) {
       long pence = 395 + 50L * dice.nextInt(24);
@@ -153,7 +154,8 @@ final class Country {
       menu.add(
           new MenuDish(
               CanonicalHash.dishId(hash("dish" + number + "/" + i)),
-              new DishDetails("Mains", City.dish(dice), pence, List.of(), allergens, true)));
+              new DishDetails(
+                  "Mains", City.dish(dice), pence, List.of(), allergens, true, null, null, null)));
     }
     Account owner = Account.named("owner" + number, Role.RESTAURANT);
     return new Restaurant(number, CanonicalHash.restaurantId(hash), town, owner, profile, menu);

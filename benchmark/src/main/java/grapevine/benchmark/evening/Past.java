@@ -188,7 +188,12 @@ final class Past {
         null,
         null,
         new Timing(profile.preparationMinutes(), TRAVEL_MINUTES, null),
-        level < FeatureLevel.SIXTH ? null : new Position(profile.latitude(), profile.longitude()));
+        level < FeatureLevel.SIXTH ? null : new Position(profile.latitude(), profile.longitude()),
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private void write(Hash128 callId, Operation operation) throws IOException {

@@ -99,6 +99,11 @@ final class Samples {
                 "Please ring the bell twice.",
                 null,
                 null,
+                null,
+                null,
+                null,
+                null,
+                null,
                 null)));
   }
 }

@@ -302,6 +302,9 @@ public final class DemoScenario {
         0,
         new DeliverTo("Ann", "1 North Road", null, "0191 496 0000"),
         null,
+        null,
+        null,
+        null,
         null);
   }
 

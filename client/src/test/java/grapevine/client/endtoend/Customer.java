@@ -96,6 +96,9 @@ final class Customer {
         0,
         new DeliverTo("Ada King", "1 North Road", null, "0191 496 0000"),
         null,
+        null,
+        null,
+        null,
         null);
   }
 

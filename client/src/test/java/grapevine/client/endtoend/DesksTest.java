@@ -165,7 +165,9 @@ class DesksTest {
             now.deliverTo(),
             null,
             null,
-            tomorrow);
+            tomorrow,
+            null,
+            null);
     try (ServerSocket printer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         PipedClient kitchen =
             run(

@@ -80,7 +80,10 @@ class MovingInTest {
             0,
             null,
             null,
-            1_420L);
+            1_420L,
+            null,
+            null,
+            null);
     JsonNode line = customer.through(fe2).place(basket, "order").json().at("/lines/0");
     assertThat(line.path("choices").toString()).isEqualTo("[\"14 inch\",\"Walnuts\"]");
     assertThat(line.path("allergens").toString()).isEqualTo("[\"gluten\",\"milk\",\"nuts\"]");

@@ -211,7 +211,8 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
             role,
             accountId,
             nowMillis(),
-            nowMillis() + SessionSigner.LIFETIME_MILLIS);
+            nowMillis() + SessionSigner.LIFETIME_MILLIS,
+            null);
     return bearer(session);
   }
 

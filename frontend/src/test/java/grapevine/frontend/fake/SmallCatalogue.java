@@ -31,24 +31,39 @@ final class SmallCatalogue {
 
   /** The dish at another price. */
   static DishDetails dishFor(long pence) {
-    return new DishDetails("Mains", "Chana masala", pence, List.of(), List.of(), true);
+    return new DishDetails(
+        "Mains", "Chana masala", pence, List.of(), List.of(), true, null, null, null);
   }
 
   private static CatalogueQueries with(List<Menu.Option> options) {
     Menu.Item dish =
-        new Menu.Item(ITEM, "Chana masala", PRICE_PENCE, List.of(), List.of(), true, options);
+        new Menu.Item(
+            ITEM,
+            "Chana masala",
+            PRICE_PENCE,
+            List.of(),
+            List.of(),
+            true,
+            null,
+            options,
+            null,
+            true,
+            null);
     Restaurant restaurant =
         new Restaurant(
             RESTAURANT,
             "The Vine",
             "indian",
             new Position(54.768, -1.573),
-            new DeliveryTerms(0, List.of(new DeliveryTerms.Band(0, FEE_PENCE)), RADIUS_METRES),
+            new DeliveryTerms(
+                0, List.of(new DeliveryTerms.Band(0, FEE_PENCE)), RADIUS_METRES, List.of()),
             OpeningHours.always(),
             35,
             new Menu(RESTAURANT, true, List.of(new Menu.Category("Mains", List.of(dish)))),
             0,
-            null);
+            null,
+            null,
+            true);
     return new CatalogueQueries(Catalogue.of(new Postcode("DH1 3LE"), List.of(restaurant)));
   }
 }

@@ -163,7 +163,12 @@ final class Town implements LiveStream.Host {
             note,
             null,
             null,
-            pickUp));
+            pickUp,
+            null,
+            null,
+            null,
+            null,
+            null));
     return id;
   }
 

@@ -20,18 +20,6 @@ public record Session(
     long expiresAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer passwordTurn) {
 
-  /** A session of an account whose password has never changed. */
-  public Session(
-      String id,
-      String accountId,
-      String name,
-      Role role,
-      String customerId,
-      long startedAtMillis,
-      long expiresAtMillis) {
-    this(id, accountId, name, role, customerId, startedAtMillis, expiresAtMillis, null);
-  }
-
   public Session until(long millis) {
     return new Session(
         id, accountId, name, role, customerId, startedAtMillis, millis, passwordTurn);

@@ -133,7 +133,9 @@ final class CatalogueAssembly {
         FASTEST_KITCHEN_MINUTES + 5 * pick(seed, 3, 3),
         new Menu(id, true, categoriesByCuisine.get(cuisine)),
         0,
-        null);
+        null,
+        null,
+        true);
   }
 
   /**
@@ -162,7 +164,9 @@ final class CatalogueAssembly {
         FASTEST_KITCHEN_MINUTES + 5 * pick(seed, 3, 3),
         new Menu(id, true, unstatedByCuisine.get(cuisine)),
         0,
-        found);
+        found,
+        null,
+        true);
   }
 
   private OpeningHours hours(String cuisine) {
@@ -200,7 +204,11 @@ final class CatalogueAssembly {
         dish.diet(),
         dish.allergens(),
         true,
-        options);
+        null,
+        options,
+        null,
+        true,
+        null);
   }
 
   private static Menu.Option option(MenusFile.Dish dish, MenusFile.DishOption option) {

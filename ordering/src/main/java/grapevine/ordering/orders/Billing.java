@@ -14,9 +14,4 @@ import grapevine.ordering.restaurants.Vat;
  * @param vat as {@link Vat#forOrder} gives it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Billing(PaymentMethod method, String account, String returnUrl, Vat vat) {
-  /** For a restaurant without a VAT number. */
-  public Billing(PaymentMethod method, String account, String returnUrl) {
-    this(method, account, returnUrl, null);
-  }
-}
+public record Billing(PaymentMethod method, String account, String returnUrl, Vat vat) {}

@@ -52,44 +52,7 @@ public record OrderCommand(
       OrderCommandKind kind,
       String reason,
       long atMillis) {
-    this(orderId, customerId, by, kind, reason, atMillis, null, null);
-  }
-
-  /** A command that says nothing about money. */
-  public OrderCommand(
-      String orderId,
-      String customerId,
-      Actor by,
-      OrderCommandKind kind,
-      String reason,
-      long atMillis,
-      Long readyAtMillis,
-      Long dueAtMillis,
-      String deliveredBy) {
-    this(
-        orderId,
-        customerId,
-        by,
-        kind,
-        reason,
-        atMillis,
-        readyAtMillis,
-        dueAtMillis,
-        deliveredBy,
-        null);
-  }
-
-  /** A command that is not listed for a courier. */
-  public OrderCommand(
-      String orderId,
-      String customerId,
-      Actor by,
-      OrderCommandKind kind,
-      String reason,
-      long atMillis,
-      Long readyAtMillis,
-      Long dueAtMillis) {
-    this(orderId, customerId, by, kind, reason, atMillis, readyAtMillis, dueAtMillis, null);
+    this(orderId, customerId, by, kind, reason, atMillis, null, null, null, null);
   }
 
   @Override

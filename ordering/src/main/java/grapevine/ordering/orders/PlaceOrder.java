@@ -75,58 +75,6 @@ public record PlaceOrder(
     lines = List.copyOf(lines);
   }
 
-  /** An order that is open to all who have a part in it. */
-  public PlaceOrder(
-      String orderId,
-      String customerId,
-      Hash128 requestHash,
-      long placedAtMillis,
-      String restaurantId,
-      String restaurantName,
-      Service service,
-      Postcode postcode,
-      List<QuotedLine> lines,
-      long subtotalPence,
-      long discountPence,
-      long deliveryFeePence,
-      long serviceFeePence,
-      long tipPence,
-      long totalPence,
-      String voucher,
-      DeliverTo deliverTo,
-      String note,
-      VoucherUse voucherUse,
-      Timing timing,
-      Position pickUp) {
-    this(
-        orderId,
-        customerId,
-        requestHash,
-        placedAtMillis,
-        restaurantId,
-        restaurantName,
-        service,
-        postcode,
-        lines,
-        subtotalPence,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        totalPence,
-        voucher,
-        deliverTo,
-        note,
-        voucherUse,
-        timing,
-        pickUp,
-        null,
-        null,
-        null,
-        null,
-        null);
-  }
-
   /**
    * A telephone order is accepted by its own row, so no replica manager ever sees it unanswered.
    */

@@ -60,7 +60,8 @@ public record Pricing(Catalogue catalogue) {
         total,
         issues.isEmpty(),
         issues,
-        isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null);
+        isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null,
+        null);
   }
 
   private static String notOffered(Restaurant restaurant) {

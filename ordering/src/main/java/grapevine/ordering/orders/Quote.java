@@ -36,32 +36,6 @@ public record Quote(
     }
   }
 
-  /** A quote that does not say how to pay. */
-  public Quote(
-      List<QuotedLine> lines,
-      long subtotalPence,
-      long discountPence,
-      long deliveryFeePence,
-      long serviceFeePence,
-      long tipPence,
-      long totalPence,
-      boolean orderable,
-      List<QuoteIssue> issues,
-      Arrival arrival) {
-    this(
-        lines,
-        subtotalPence,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        totalPence,
-        orderable,
-        issues,
-        arrival,
-        null);
-  }
-
   public Quote payableBy(List<PaymentMethod> methods) {
     return new Quote(
         lines,

@@ -22,11 +22,6 @@ public record DeliveryTerms(
     zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
   }
 
-  /** Terms that do not depend on the distance. */
-  public DeliveryTerms(long minimumOrderPence, List<Band> bands, int radiusMetres) {
-    this(minimumOrderPence, bands, radiusMetres, List.of());
-  }
-
   /** From this basket value on, delivery costs this much. */
   public record Band(long minimumAmountPence, long feePence) {}
 

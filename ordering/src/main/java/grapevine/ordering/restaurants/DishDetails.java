@@ -61,17 +61,6 @@ public record DishDetails(
     options = options == null ? null : Bounds.list("options", options, Bounds.DISH_OPTIONS);
   }
 
-  /** Details as the first release knows them. */
-  public DishDetails(
-      String category,
-      String name,
-      long pricePence,
-      List<String> diet,
-      List<String> allergens,
-      boolean onMenu) {
-    this(category, name, pricePence, diet, allergens, onMenu, null, null, null);
-  }
-
   /** The same dish with its diets and allergens in alphabetical order, to be compared. */
   public DishDetails sorted() {
     return with(diet.stream().sorted().toList(), allergens.stream().sorted().toList(), onMenu);

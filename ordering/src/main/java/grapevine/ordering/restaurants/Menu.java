@@ -68,18 +68,6 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       options = Sizes.withoutMadeUpClaims(options);
     }
 
-    /** A dish without a limit on its portions, whose allergens are stated. */
-    public Item(
-        String id,
-        String name,
-        long pricePence,
-        List<String> diet,
-        List<String> allergens,
-        boolean inStock,
-        List<Option> options) {
-      this(id, name, pricePence, diet, allergens, inStock, null, options, null, true, null);
-    }
-
     /** The same dish while only so many portions are left. */
     public Item limitedTo(int portions) {
       return with(inStock && portions > 0, portions, backAt);

@@ -44,34 +44,7 @@ public record Restaurant(
 
   /** Delivery is free until the owner sets terms. */
   private static final DeliveryTerms FIRST_TERMS =
-      new DeliveryTerms(0, List.of(new DeliveryTerms.Band(0, 0)), 0);
-
-  /** A restaurant as the catalogue or a provider has it. */
-  public Restaurant(
-      String id,
-      String name,
-      String cuisine,
-      Position position,
-      DeliveryTerms terms,
-      OpeningHours hours,
-      int preparationMinutes,
-      Menu menu,
-      long pausedUntilMillis,
-      RestaurantFound real) {
-    this(
-        id,
-        name,
-        cuisine,
-        position,
-        terms,
-        hours,
-        preparationMinutes,
-        menu,
-        pausedUntilMillis,
-        real,
-        null,
-        true);
-  }
+      new DeliveryTerms(0, List.of(new DeliveryTerms.Band(0, 0)), 0, List.of());
 
   /** A restaurant that its owner has just opened: closed, and without dishes. */
   public static Restaurant opened(String id, RestaurantProfile profile) {
@@ -85,7 +58,9 @@ public record Restaurant(
             profile.preparationMinutes(),
             new Menu(id, false, List.of()),
             0,
-            null)
+            null,
+            null,
+            true)
         .called(profile);
   }
 
@@ -155,7 +130,8 @@ public record Restaurant(
             offers(Service.COLLECTION),
             terms.radiusMetres(),
             List.of(),
-            preparationMinutes);
+            preparationMinutes,
+            List.of());
   }
 
   /**

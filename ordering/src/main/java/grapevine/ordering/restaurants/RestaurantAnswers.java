@@ -182,6 +182,7 @@ public record RestaurantAnswers(
         items.add(summary(run.get(), list.atMillis()));
       }
     }
-    return new RestaurantQuery.FoundRestaurants(new RestaurantPage(items, null));
+    return new RestaurantQuery.FoundRestaurants(
+        new RestaurantPage(items, null, false, List.of(), null));
   }
 }

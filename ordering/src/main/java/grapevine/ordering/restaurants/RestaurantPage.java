@@ -28,11 +28,6 @@ public record RestaurantPage(
     attributions = attributions == null ? List.of() : List.copyOf(attributions);
   }
 
-  /** A page that contains only our own data. */
-  public RestaurantPage(List<RestaurantSummary> items, String nextCursor) {
-    this(items, nextCursor, false, List.of(), null);
-  }
-
   RestaurantPage leadingTo(DemoTown town) {
     return new RestaurantPage(items, nextCursor, degraded, attributions, town);
   }

@@ -65,38 +65,6 @@ public record RestaurantProfile(
     }
   }
 
-  /** A profile that every release since the second reads. */
-  public RestaurantProfile(
-      String name,
-      List<String> cuisines,
-      String description,
-      String address,
-      String phone,
-      Postcode postcode,
-      double latitude,
-      double longitude,
-      boolean delivery,
-      boolean collection,
-      int radiusMetres,
-      List<String> outcodes,
-      int preparationMinutes) {
-    this(
-        name,
-        cuisines,
-        description,
-        address,
-        phone,
-        postcode,
-        latitude,
-        longitude,
-        delivery,
-        collection,
-        radiusMetres,
-        outcodes,
-        preparationMinutes,
-        List.of());
-  }
-
   /** Null if only the district is known. */
   public Position position() {
     return latitude == null ? null : new Position(latitude, longitude);

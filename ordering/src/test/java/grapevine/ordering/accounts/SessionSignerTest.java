@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionSignerTest {
   private static final long NOW = 1_800_000_000_000L;
   private static final Session SESSION =
-      new Session("s-1", "a-1", "Ann", Role.COURIER, "g-1", NOW, NOW + 1000);
+      new Session("s-1", "a-1", "Ann", Role.COURIER, "g-1", NOW, NOW + 1000, null);
   private static final SessionSigner.Verdict VALID = new SessionSigner.Verdict.Valid(SESSION);
   private static final SessionSigner.Verdict INVALID =
       new SessionSigner.Verdict.Refused(TokenRefusal.INVALID);

@@ -123,6 +123,11 @@ final class ErasingMembers {
         null,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

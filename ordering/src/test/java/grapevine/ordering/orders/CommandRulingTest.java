@@ -64,7 +64,8 @@ class CommandRulingTest {
   @Test
   void a_delay_says_until_when_and_leaves_every_status_as_it_is() {
     OrderCommand delay =
-        new OrderCommand("o-1", "c", Actor.RESTAURANT, OrderCommandKind.DELAY, null, 5, 9L, null);
+        new OrderCommand(
+            "o-1", "c", Actor.RESTAURANT, OrderCommandKind.DELAY, null, 5, 9L, null, null, null);
     for (OrderStatus status : OrderStatus.values()) {
       assertThat(status.join(delay.target())).isEqualTo(status);
     }
@@ -76,7 +77,16 @@ class CommandRulingTest {
     assertThatThrownBy(
             () ->
                 new OrderCommand(
-                    "o-1", "c", Actor.CUSTOMER, OrderCommandKind.DELAY, null, 5, 9L, null))
+                    "o-1",
+                    "c",
+                    Actor.CUSTOMER,
+                    OrderCommandKind.DELAY,
+                    null,
+                    5,
+                    9L,
+                    null,
+                    null,
+                    null))
         .hasMessageContaining("CUSTOMER may not delay");
   }
 

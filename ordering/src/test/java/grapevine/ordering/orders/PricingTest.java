@@ -65,7 +65,8 @@ class PricingTest {
         new DeliveryTerms(
             1000,
             List.of(new DeliveryTerms.Band(1000, 250), new DeliveryTerms.Band(2000, 0)),
-            4000);
+            4000,
+            List.of());
     assertThat(terms.feeFor(0, 0)).isEqualTo(250);
     assertThat(terms.feeFor(1999, 0)).isEqualTo(250);
     assertThat(terms.feeFor(2000, 0)).isZero();
@@ -127,7 +128,9 @@ class PricingTest {
   @Test
   void a_sold_out_dish_is_an_issue_of_its_line() {
     Restaurant open = restaurant(INDIAN);
-    Menu.Item gone = new Menu.Item("gone", "Gone", 500, List.of(), List.of(), false, List.of());
+    Menu.Item gone =
+        new Menu.Item(
+            "gone", "Gone", 500, List.of(), List.of(), false, null, List.of(), null, true, null);
     Menu menu = new Menu("r", true, List.of(new Menu.Category("Mains", List.of(gone))));
     Restaurant soldOut =
         new Restaurant(
@@ -140,7 +143,9 @@ class PricingTest {
             15,
             menu,
             0,
-            null);
+            null,
+            null,
+            true);
     QuoteRequest request =
         new QuoteRequest("r", Service.COLLECTION, null, List.of(line("gone", 1)), null, 0);
     assertThat(pricing.quote(soldOut, request, Optional.empty(), Limits.NONE, NIGHT).issues())

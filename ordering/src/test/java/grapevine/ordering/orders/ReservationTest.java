@@ -267,6 +267,11 @@ class ReservationTest {
         null,
         null,
         new Timing(20, 0, SEVEN),
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

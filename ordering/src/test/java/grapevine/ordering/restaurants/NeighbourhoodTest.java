@@ -48,6 +48,7 @@ class NeighbourhoodTest {
             true,
             radiusMetres,
             outcodes,
-            20));
+            20,
+            List.of()));
   }
 }

@@ -67,6 +67,11 @@ class VatShareTest {
             null,
             null,
             null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null),
         1);
   }

@@ -218,6 +218,11 @@ class ExpiryScanTest {
             null,
             null,
             timing,
+            null,
+            null,
+            null,
+            null,
+            null,
             null));
     return orderId;
   }

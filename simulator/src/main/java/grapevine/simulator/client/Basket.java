@@ -43,7 +43,7 @@ public record Basket(
   /** An order that is to be paid online, to the cluster's own account. */
   PlaceOrder online(
       String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced) {
-    Billing billing = new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/");
+    Billing billing = new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/", null);
     return order(
         orderId, customer, hash, atMillis, Extras.NONE, billing, isAnnounced ? true : null);
   }

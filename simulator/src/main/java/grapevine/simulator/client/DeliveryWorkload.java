@@ -187,7 +187,9 @@ final class DeliveryWorkload extends Workload {
             null,
             atMillis,
             null,
-            dueAtMillis);
+            dueAtMillis,
+            null,
+            null);
   }
 
   /** Each call may choose another restaurant and another cell. */

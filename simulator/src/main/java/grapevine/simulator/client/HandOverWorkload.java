@@ -166,7 +166,16 @@ final class HandOverWorkload extends Workload {
             newKey(),
             at ->
                 new OrderCommand(
-                    orderId, "caller", move.actor(), move.command(), null, at, null, null, by)),
+                    orderId,
+                    "caller",
+                    move.actor(),
+                    move.command(),
+                    null,
+                    at,
+                    null,
+                    null,
+                    by,
+                    null)),
         isDone -> think(tablet));
   }
 

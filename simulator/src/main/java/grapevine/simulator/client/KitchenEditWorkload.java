@@ -131,7 +131,8 @@ final class KitchenEditWorkload extends Workload {
   }
 
   private static DishDetails dish(long price) {
-    return new DishDetails("Specials", "Special", price, List.of(), List.of(), true);
+    return new DishDetails(
+        "Specials", "Special", price, List.of(), List.of(), true, null, null, null);
   }
 
   private static Operation profile(long number, long atMillis) {
@@ -151,7 +152,8 @@ final class KitchenEditWorkload extends Workload {
             true,
             builtIn.radiusMetres(),
             List.of(),
-            builtIn.preparationMinutes()),
+            builtIn.preparationMinutes(),
+            List.of()),
         atMillis);
   }
 

@@ -117,6 +117,11 @@ class NothingOversoldTest {
         null,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

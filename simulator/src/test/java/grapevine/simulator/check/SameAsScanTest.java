@@ -158,7 +158,12 @@ class SameAsScanTest {
             null,
             null,
             null,
-            new Position(54.77, -1.57)));
+            new Position(54.77, -1.57),
+            null,
+            null,
+            null,
+            null,
+            null));
   }
 
   private static LogRecord moved(long callId, long lamport, OrderMove move, long atMillis) {

@@ -79,6 +79,11 @@ final class Samples {
                 "no onions",
                 null,
                 null,
+                null,
+                null,
+                null,
+                null,
+                null,
                 null)));
   }
 

@@ -60,6 +60,11 @@ record TestOrders(CallHandler calls) {
         null,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

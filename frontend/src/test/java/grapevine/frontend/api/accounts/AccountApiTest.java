@@ -249,7 +249,8 @@ class AccountApiTest {
 
   @Test
   void a_session_whose_account_is_unknown_is_refused_even_if_it_is_signed() {
-    Session forged = new Session("s-1", "a-1", "Ann", Role.OPERATOR, "a-1", 0, Long.MAX_VALUE);
+    Session forged =
+        new Session("s-1", "a-1", "Ann", Role.OPERATOR, "a-1", 0, Long.MAX_VALUE, null);
     assertThat(frontEnd.get(SESSIONS, "Authorization", "Bearer " + signer.sign(forged)).refusal())
         .isEqualTo("401 SESSION_INVALID");
   }

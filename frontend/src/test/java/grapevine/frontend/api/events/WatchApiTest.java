@@ -211,7 +211,7 @@ class WatchApiTest {
 
     frontEnd
         .cluster()
-        .endSession(new Session("s-owner", "owner", "owner", Role.RESTAURANT, "owner", 0, 1));
+        .endSession(new Session("s-owner", "owner", "owner", Role.RESTAURANT, "owner", 0, 1, null));
     place();
 
     requireEnd(stream);

@@ -181,7 +181,7 @@ class TalkApiTest {
 
   private String[] session(String name, Role role) {
     Session session =
-        new Session("s-" + name, "a-" + name, name, role, "g-" + name, 0, Long.MAX_VALUE);
+        new Session("s-" + name, "a-" + name, name, role, "g-" + name, 0, Long.MAX_VALUE, null);
     return new String[] {"Authorization", frontEnd.bearer(session)};
   }
 

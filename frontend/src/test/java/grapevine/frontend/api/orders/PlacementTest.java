@@ -30,7 +30,7 @@ class PlacementTest {
   }
 
   private static Quote quote(Arrival arrival) {
-    return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival);
+    return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival, null);
   }
 
   private static Placement placement(String wantedAt) {
@@ -45,7 +45,9 @@ class PlacementTest {
             null,
             null,
             null,
-            wantedAt);
+            wantedAt,
+            null,
+            null);
     return new Placement(
         "c",
         false,

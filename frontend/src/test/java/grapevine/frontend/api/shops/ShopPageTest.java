@@ -118,7 +118,8 @@ class ShopPageTest {
   void the_sitemap_of_many_shops_has_pages() throws IOException {
     var profile =
         new RestaurantProfile(
-            "Oak", List.of(), null, null, null, null, 54.7, -1.5, true, true, 1000, List.of(), 20);
+            "Oak", List.of(), null, null, null, null, 54.7, -1.5, true, true, 1000, List.of(), 20,
+            List.of());
     for (int i = 0; i < 501; i++) {
       frontEnd.cluster().make(new KitchenEdit.SetProfile("own-" + i, profile, 0));
     }

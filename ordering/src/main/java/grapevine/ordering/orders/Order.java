@@ -151,63 +151,45 @@ public record Order(
 
   /** The same order with new values of {@code settled} and {@code durability}. */
   public Order seenAs(boolean settledNow, int durabilityNow) {
-    return copy(
-        status,
-        settledNow,
-        durabilityNow,
-        readyAt,
-        events,
-        courier,
-        courierName,
-        handedOver,
-        arrival);
+    Copy copy = new Copy();
+    copy.settled = settledNow;
+    copy.durability = durabilityNow;
+    return copy.order();
   }
 
   /** The same order with a new status and a longer history. */
   public Order after(OrderStatus next, List<Event> more) {
-    List<Event> all = new ArrayList<>(events);
-    all.addAll(more);
-    return copy(
-            next.publicName(),
-            settled,
-            durability,
-            readyAt,
-            all,
-            courier,
-            courierName,
-            handedOver,
-            arrival)
-        .with(
-            all,
-            payment == null || next == OrderStatus.AWAITING_PAYMENT
-                ? payment
-                : payment.notWaiting());
+    Copy copy = new Copy();
+    copy.status = next.publicName();
+    copy.events = new ArrayList<>(events);
+    copy.events.addAll(more);
+    if (payment != null && next != OrderStatus.AWAITING_PAYMENT) {
+      copy.payment = payment.notWaiting();
+    }
+    return copy.order();
   }
 
   /** The same order with the time at which it will be ready, in RFC 3339. */
   public Order withReadyAt(String time) {
-    return copy(
-        status, settled, durability, time, events, courier, courierName, handedOver, arrival);
+    Copy copy = new Copy();
+    copy.readyAt = time;
+    return copy.order();
   }
 
   /** The same order with another time of arrival; null when it is not on its way any more. */
   public Order withArrival(Arrival expected) {
-    return copy(
-        status, settled, durability, readyAt, events, courier, courierName, handedOver, expected);
+    Copy copy = new Copy();
+    copy.arrival = expected;
+    return copy.order();
   }
 
   /** The same order with the courier who has its delivery, or with nulls for none. */
   public Order withCourier(String account, String name, boolean isHandedOver) {
-    return copy(
-        status,
-        settled,
-        durability,
-        readyAt,
-        events,
-        account,
-        name,
-        isHandedOver ? true : null,
-        arrival);
+    Copy copy = new Copy();
+    copy.courier = account;
+    copy.courierName = name;
+    copy.handedOver = isHandedOver ? true : null;
+    return copy.order();
   }
 
   /**
@@ -227,40 +209,17 @@ public record Order(
       changed.add(line);
       subtotal = Money.sum(subtotal, line.linePence());
     }
-    long discount = Math.min(discountPence, subtotal);
-    long deliveryFee = subtotal == 0 ? 0 : deliveryFeePence;
-    long serviceFee = subtotal == 0 ? 0 : serviceFeePence;
-    long tip = subtotal == 0 ? 0 : tipPence;
-    return new Order(
-        id,
-        status,
-        settled,
-        durability,
-        restaurantId,
-        restaurantName,
-        service,
-        postcode,
-        changed,
-        subtotal,
-        discount,
-        deliveryFee,
-        serviceFee,
-        tip,
-        Money.sum(subtotal, deliveryFee, serviceFee, tip) - discount,
-        deliverTo,
-        note,
-        placedAt,
-        readyAt,
-        events,
-        courier,
-        wantedAt,
-        arrival,
-        courierName,
-        doorNote,
-        drivers,
-        handedOver,
-        payment,
-        erased);
+    Copy copy = new Copy();
+    copy.lines = changed;
+    copy.subtotalPence = subtotal;
+    copy.discountPence = Math.min(discountPence, subtotal);
+    copy.deliveryFeePence = subtotal == 0 ? 0 : deliveryFeePence;
+    copy.serviceFeePence = subtotal == 0 ? 0 : serviceFeePence;
+    copy.tipPence = subtotal == 0 ? 0 : tipPence;
+    copy.totalPence =
+        Money.sum(subtotal, copy.deliveryFeePence, copy.serviceFeePence, copy.tipPence)
+            - copy.discountPence;
+    return copy.order();
   }
 
   /** The same order when its food was handed over because it was shown as paid online. */
@@ -408,36 +367,12 @@ public record Order(
 
   /** The same order with other words of the customer; see {@link OrderView}. */
   Order showing(List<QuotedLine> newLines, DeliverTo to, String newNote, String newDoorNote) {
-    return new Order(
-        id,
-        status,
-        settled,
-        durability,
-        restaurantId,
-        restaurantName,
-        service,
-        postcode,
-        newLines,
-        subtotalPence,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        totalPence,
-        to,
-        newNote,
-        placedAt,
-        readyAt,
-        events,
-        courier,
-        wantedAt,
-        arrival,
-        courierName,
-        newDoorNote,
-        drivers,
-        handedOver,
-        payment,
-        erased);
+    Copy copy = new Copy();
+    copy.lines = newLines;
+    copy.deliverTo = to;
+    copy.note = newNote;
+    copy.doorNote = newDoorNote;
+    return copy.order();
   }
 
   /** The same order without refunds and disputes; see {@link OrderView}. */
@@ -450,77 +385,66 @@ public record Order(
   }
 
   private Order with(List<Event> newEvents, OrderPayment newPayment) {
-    return new Order(
-        id,
-        status,
-        settled,
-        durability,
-        restaurantId,
-        restaurantName,
-        service,
-        postcode,
-        lines,
-        subtotalPence,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        totalPence,
-        deliverTo,
-        note,
-        placedAt,
-        readyAt,
-        newEvents,
-        courier,
-        wantedAt,
-        arrival,
-        courierName,
-        doorNote,
-        drivers,
-        handedOver,
-        newPayment,
-        erased);
+    Copy copy = new Copy();
+    copy.events = newEvents;
+    copy.payment = newPayment;
+    return copy.order();
   }
 
-  private Order copy(
-      String newStatus,
-      boolean newSettled,
-      int newDurability,
-      String newReadyAt,
-      List<Event> newEvents,
-      String newCourier,
-      String newCourierName,
-      Boolean newHandedOver,
-      Arrival newArrival) {
-    return new Order(
-        id,
-        newStatus,
-        newSettled,
-        newDurability,
-        restaurantId,
-        restaurantName,
-        service,
-        postcode,
-        lines,
-        subtotalPence,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        totalPence,
-        deliverTo,
-        note,
-        placedAt,
-        newReadyAt,
-        newEvents,
-        newCourier,
-        wantedAt,
-        newArrival,
-        newCourierName,
-        doorNote,
-        drivers,
-        newHandedOver,
-        payment,
-        erased);
+  /** The fields that can differ in a copy of this order. */
+  private final class Copy {
+    String status = Order.this.status;
+    boolean settled = Order.this.settled;
+    int durability = Order.this.durability;
+    List<QuotedLine> lines = Order.this.lines;
+    long subtotalPence = Order.this.subtotalPence;
+    long discountPence = Order.this.discountPence;
+    long deliveryFeePence = Order.this.deliveryFeePence;
+    long serviceFeePence = Order.this.serviceFeePence;
+    long tipPence = Order.this.tipPence;
+    long totalPence = Order.this.totalPence;
+    DeliverTo deliverTo = Order.this.deliverTo;
+    String note = Order.this.note;
+    String readyAt = Order.this.readyAt;
+    List<Event> events = Order.this.events;
+    String courier = Order.this.courier;
+    Arrival arrival = Order.this.arrival;
+    String courierName = Order.this.courierName;
+    String doorNote = Order.this.doorNote;
+    Boolean handedOver = Order.this.handedOver;
+    OrderPayment payment = Order.this.payment;
+
+    Order order() {
+      return new Order(
+          id,
+          status,
+          settled,
+          durability,
+          restaurantId,
+          restaurantName,
+          service,
+          postcode,
+          lines,
+          subtotalPence,
+          discountPence,
+          deliveryFeePence,
+          serviceFeePence,
+          tipPence,
+          totalPence,
+          deliverTo,
+          note,
+          placedAt,
+          readyAt,
+          events,
+          courier,
+          wantedAt,
+          arrival,
+          courierName,
+          doorNote,
+          drivers,
+          handedOver,
+          payment,
+          erased);
+    }
   }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options that all steps share. */
-final class LoadOptions {
+public final class LoadOptions {
   private static final String FRONT_END_DEFAULT = "http://127.0.0.1:8080";
   private static final int FRONT_ENDS_MAX = 16;
   private static final int SECONDS_MAX = 3_600;
@@ -115,7 +115,7 @@ final class LoadOptions {
     requireRange(spec, option, value, least, most);
   }
 
-  static void requireRange(
+  public static void requireRange(
       CommandSpec command, String option, double value, double least, double most) {
     if (!(value >= least && value <= most)) {
       throw new ParameterException(

@@ -5,6 +5,7 @@ import grapevine.benchmark.evening.Country.Courier;
 import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.benchmark.evening.Screen.Watch;
 import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.benchmark.http.Loop;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.GuestSigner;
 import grapevine.ordering.Query;

@@ -1,14 +1,17 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.http.ConnectionPool;
+import grapevine.benchmark.http.Exchange;
+import grapevine.benchmark.http.Failure;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.http.HttpAnswer;
-import grapevine.benchmark.http.MalformedAnswerException;
-import java.io.ByteArrayOutputStream;
+import grapevine.benchmark.http.JsonText;
+import grapevine.benchmark.http.Loop;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,22 +22,17 @@ import java.util.function.Consumer;
  * refused for now or not answered: with the same key, at the next front end, after Retry-After.
  */
 final class Calls {
-  static final long CALL_MILLIS_MAX = 30_000;
+  private static final long CALL_MILLIS_MAX = 30_000;
   private static final long TRY_MILLIS_MAX = 10_000;
   private static final long PAUSE_MILLIS_FIRST = 100;
   private static final int DOUBLINGS_MAX = 5;
   private static final int CONNECTIONS_MAX = 2_000;
   static final Set<Integer> REPEATED = Set.of(429, 500, 503, 504);
 
-  /** Less than the front end's, which could otherwise close a connection as it is used. */
-  private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-
   private final Loop loop;
   private final Consumer<String> onRefusal;
-  private final Map<FrontEndAddress, Deque<Line>> idle = new HashMap<>();
-  private final HttpAnswer parser = new HttpAnswer();
+  private final ConnectionPool pool;
   private final Random dice = new Random();
-  private int busy;
 
   /**
    * How a call has ended.
@@ -63,6 +61,7 @@ final class Calls {
   Calls(Loop loop, Consumer<String> onRefusal) {
     this.loop = loop;
     this.onRefusal = onRefusal;
+    pool = new ConnectionPool(loop, CONNECTIONS_MAX, TimeUnit.MILLISECONDS.toNanos(TRY_MILLIS_MAX));
   }
 
   void get(Client client, String path, Consumer<Answer> then) {
@@ -91,6 +90,14 @@ final class Calls {
         then);
   }
 
+  /** Begins a call, and runs the loop until it has ended. */
+  Answer await(Consumer<Consumer<Answer>> call) throws IOException {
+    List<Answer> answers = new ArrayList<>();
+    call.accept(answers::add);
+    loop.runUntil(() -> !answers.isEmpty(), 2 * CALL_MILLIS_MAX);
+    return answers.isEmpty() ? Answer.NONE : answers.get(0);
+  }
+
   private static String withBody(String head, String type, String body) {
     return head
         + "Content-Type: "
@@ -107,18 +114,11 @@ final class Calls {
   }
 
   private void send(Call call) {
-    if (busy == CONNECTIONS_MAX) {
+    Try next = new Try(call);
+    if (!pool.send(next.frontEnd, next)) {
       onRefusal.accept("not sent, " + CONNECTIONS_MAX + " calls wait");
       repeat(call, Answer.NONE, 0);
-      return;
     }
-    FrontEndAddress frontEnd = call.client().frontEnd();
-    Deque<Line> lines = idle.computeIfAbsent(frontEnd, first -> new ArrayDeque<>());
-    while (!lines.isEmpty()
-        && System.nanoTime() - lines.getLast().idleSinceNanos > IDLE_NANOS_MAX) {
-      lines.removeLast().connection.close();
-    }
-    (lines.isEmpty() ? new Line(frontEnd) : lines.removeFirst()).send(call);
   }
 
   private void repeat(Call call, Answer last, long retryAfterMillis) {
@@ -134,98 +134,47 @@ final class Calls {
     loop.after(pause, () -> send(again));
   }
 
-  private String header(HttpAnswer.Header header) {
-    byte[] value = parser.header(header);
+  private static String header(HttpAnswer answer, HttpAnswer.Header header) {
+    byte[] value = answer.header(header);
     return value == null ? null : new String(value, StandardCharsets.ISO_8859_1);
   }
 
-  /** A connection with at most one call at a time. */
-  private final class Line implements Loop.Reader {
+  /** One try of a call, at the front end that its client uses now. */
+  private final class Try extends Exchange {
+    private final Call call;
     private final FrontEndAddress frontEnd;
-    private final Loop.Connection connection;
-    private ByteArrayOutputStream begun;
-    private Call call;
-    private long sent;
-    private long idleSinceNanos;
 
-    Line(FrontEndAddress frontEnd) {
-      this.frontEnd = frontEnd;
-      connection = loop.new Connection(frontEnd, this);
-    }
-
-    void send(Call next) {
-      busy++;
-      call = next;
-      long number = ++sent;
-      connection.send(next.request());
-      loop.after(
-          TRY_MILLIS_MAX,
-          () -> {
-            if (call != null && sent == number) {
-              connection.lose();
-            }
-          });
+    Try(Call call) {
+      super(System.nanoTime());
+      this.call = call;
+      frontEnd = call.client().frontEnd();
     }
 
     @Override
-    public void received(byte[] bytes, int count) {
-      try {
-        if (call == null) {
-          connection.lose();
-        } else if (isWhole(bytes, count)) {
-          begun = null;
-          answered(release());
-        }
-      } catch (MalformedAnswerException e) {
-        connection.lose();
-      }
+    protected void write(ByteBuffer out, FrontEndAddress to) {
+      out.put(call.request().getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Override
-    public void lost() {
-      if (call == null) {
-        idle.get(frontEnd).remove(this);
-      } else {
-        refused(release(), Answer.NONE, 0);
-      }
-    }
-
-    private boolean isWhole(byte[] bytes, int count) throws MalformedAnswerException {
-      if (begun == null && parser.read(bytes, count)) {
-        return true;
-      }
-      begun = begun == null ? new ByteArrayOutputStream() : begun;
-      begun.write(bytes, 0, count);
-      return parser.read(begun.toByteArray(), begun.size());
-    }
-
-    private Call release() {
-      Call ended = call;
-      call = null;
-      busy--;
-      return ended;
-    }
-
-    private void answered(Call ended) {
-      Answer answer = new Answer(parser.status(), parser.body(), header(HttpAnswer.CAUSAL_TOKEN));
-      if (parser.closes()) {
-        connection.close();
-      } else {
-        idleSinceNanos = System.nanoTime();
-        idle.get(frontEnd).addFirst(this);
-      }
+    protected void answered(HttpAnswer read, long nowNanos) {
+      Answer answer = new Answer(read.status(), read.body(), header(read, HttpAnswer.CAUSAL_TOKEN));
       if (REPEATED.contains(answer.status())) {
-        String seconds = header(HttpAnswer.RETRY_AFTER);
-        refused(ended, answer, seconds == null ? 0 : 1000 * Long.parseLong(seconds));
+        String seconds = header(read, HttpAnswer.RETRY_AFTER);
+        refused(answer, seconds == null ? 0 : 1000 * Long.parseLong(seconds));
       } else {
-        ended.then().accept(answer);
+        call.then().accept(answer);
       }
     }
 
-    private void refused(Call ended, Answer answer, long retryAfterMillis) {
+    @Override
+    protected void failed(Failure failure) {
+      refused(Answer.NONE, 0);
+    }
+
+    private void refused(Answer answer, long retryAfterMillis) {
       onRefusal.accept(answer.problem());
-      ended.client().leave(frontEnd);
-      repeat(ended, answer, retryAfterMillis);
+      call.client().leave(frontEnd);
+      repeat(call, answer, retryAfterMillis);
     }
   }
 }

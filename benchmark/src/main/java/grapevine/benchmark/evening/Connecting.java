@@ -2,6 +2,7 @@ package grapevine.benchmark.evening;
 
 import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.evening.Country.Restaurant;
+import grapevine.benchmark.http.JsonText;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -1,12 +1,11 @@
 package grapevine.benchmark.evening;
 
 import com.sun.management.OperatingSystemMXBean;
-import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.evening.Country.Meal;
+import grapevine.benchmark.http.Loop;
 import grapevine.ordering.orders.OrderStatus;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -189,13 +188,12 @@ final class Evening {
 
   /** Without a watch, a release that has the path refuses the parameters. */
   private void chooseStreams() throws IOException {
-    List<Answer> answers = new ArrayList<>();
-    calls.get(audience.customerOf(run), "/v1/events", answers::add);
-    loop.runUntil(() -> !answers.isEmpty(), 2 * Calls.CALL_MILLIS_MAX);
-    if (answers.isEmpty() || answers.get(0).status() == 0) {
+    int status =
+        calls.await(then -> calls.get(audience.customerOf(run), "/v1/events", then)).status();
+    if (status == 0) {
       throw new IOException("no front end answers");
     }
-    if (answers.get(0).status() == 404) {
+    if (status == 404) {
       audience.useWholePages();
     }
   }

@@ -1,5 +1,6 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.http.Loop;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package grapevine.benchmark.evening;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.evening.Findings.Outcome;
 import grapevine.benchmark.evening.Screen.Watch;
+import grapevine.benchmark.http.JsonText;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.net.URLEncoder;

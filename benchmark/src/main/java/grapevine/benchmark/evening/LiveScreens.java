@@ -1,6 +1,8 @@
 package grapevine.benchmark.evening;
 
 import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.benchmark.http.JsonText;
+import grapevine.benchmark.http.Loop;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -112,10 +114,11 @@ final class LiveScreens implements Loop.Reader, EventParser.Listener {
     frontEnd = client.frontEnd();
     parser = new EventParser(this);
     connection = loop.new Connection(frontEnd, this);
-    connection.send(
+    String request =
         client.head("GET", path, token)
             + (lastEventId == null ? "" : "Last-Event-ID: " + lastEventId + "\r\n")
-            + "Accept: text/event-stream\r\n\r\n");
+            + "Accept: text/event-stream\r\n\r\n";
+    connection.send(out -> out.put(request.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   private void reconnect(String why, long retryAfterMillis) {

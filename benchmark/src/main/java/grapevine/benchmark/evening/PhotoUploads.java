@@ -4,6 +4,7 @@ import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.evening.Country.Account;
 import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.benchmark.http.Loop;
 import grapevine.benchmark.load.Latency;
 import java.io.IOException;
 import java.net.Proxy;

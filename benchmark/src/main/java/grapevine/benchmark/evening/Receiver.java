@@ -1,5 +1,6 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.http.JsonText;
 import io.undertow.Undertow;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HeaderMap;

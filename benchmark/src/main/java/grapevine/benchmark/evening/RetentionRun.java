@@ -11,9 +11,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.takings.BusinessDay;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -169,10 +167,7 @@ final class RetentionRun {
   }
 
   private JsonNode await(String path, Consumer<Consumer<Answer>> call) throws IOException {
-    List<Answer> answers = new ArrayList<>();
-    call.accept(answers::add);
-    evening.loop.runUntil(() -> !answers.isEmpty(), 2 * Calls.CALL_MILLIS_MAX);
-    Answer answer = answers.isEmpty() ? Answer.NONE : answers.get(0);
+    Answer answer = evening.calls.await(call);
     if (!answer.isSuccess()) {
       throw new IOException(
           "retention cannot be measured: " + path + " answers " + answer.problem());

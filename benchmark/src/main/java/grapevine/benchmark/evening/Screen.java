@@ -1,5 +1,6 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.http.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

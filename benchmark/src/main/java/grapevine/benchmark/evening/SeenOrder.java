@@ -1,5 +1,6 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.http.JsonText;
 import grapevine.ordering.orders.OrderStatus;
 import java.util.ArrayList;
 import java.util.List;

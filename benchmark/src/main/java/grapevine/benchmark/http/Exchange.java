@@ -3,8 +3,8 @@ package grapevine.benchmark.http;
 import java.nio.ByteBuffer;
 
 /**
- * One request and its outcome. The loop calls exactly one of {@link #answered} and {@link #failed},
- * under its lock.
+ * One request and its outcome. The pool calls exactly one of {@link #answered} and {@link #failed},
+ * under the loop's lock.
  */
 public abstract class Exchange {
   private final long dueNanos;
@@ -38,5 +38,5 @@ public abstract class Exchange {
    */
   protected abstract void answered(HttpAnswer answer, long nowNanos);
 
-  protected abstract void failed(Failure failure, long nowNanos);
+  protected abstract void failed(Failure failure);
 }

@@ -95,25 +95,7 @@ public final class HttpAnswer {
 
   /** Returns the first JSON field of this name in the body, or null if it is not a string. */
   public String jsonText(String field) {
-    int at = afterField(field);
-    if (at < 0 || at >= bodyTo || bytes[at] != '"') {
-      return null;
-    }
-    int end = at + 1;
-    while (end < bodyTo && bytes[end] != '"') {
-      end++;
-    }
-    return new String(bytes, at + 1, end - at - 1, StandardCharsets.UTF_8);
-  }
-
-  private int afterField(String field) {
-    byte[] wanted = ("\"" + field + "\":").getBytes(StandardCharsets.US_ASCII);
-    for (int i = bodyFrom; i <= bodyTo - wanted.length; i++) {
-      if (Arrays.equals(bytes, i, i + wanted.length, wanted, 0, wanted.length)) {
-        return i + wanted.length;
-      }
-    }
-    return -1;
+    return JsonText.string(body(), "\"" + field + "\":", 0);
   }
 
   /** Whether the front end closes the connection after this answer. */

@@ -1,6 +1,5 @@
 package grapevine.benchmark.load;
 
-import grapevine.benchmark.http.Traffic;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -38,7 +37,7 @@ final class AlarmClock implements AutoCloseable {
     long due;
     do {
       due = pace.takeDue(now, 0);
-    } while (due != Traffic.NOTHING);
+    } while (due != Pace.NOTHING);
   }
 
   @Override

@@ -1,7 +1,5 @@
 package grapevine.benchmark.load;
 
-import grapevine.benchmark.http.Traffic;
-
 /** Closed loop: each connection gets its next request as soon as the last one is answered. */
 final class ClosedPace implements Pace {
   private final int connections;
@@ -20,7 +18,7 @@ final class ClosedPace implements Pace {
   @Override
   public long takeDue(long nowNanos, int outstanding) {
     if (outstanding >= connections || isOver(nowNanos)) {
-      return Traffic.NOTHING;
+      return NOTHING;
     }
     left--;
     return nowNanos;

@@ -1,11 +1,11 @@
 package grapevine.benchmark.load;
 
+import grapevine.benchmark.http.ConnectionPool;
 import grapevine.benchmark.http.Exchange;
 import grapevine.benchmark.http.Failure;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.http.HttpAnswer;
-import grapevine.benchmark.http.HttpLoop;
-import grapevine.benchmark.http.Traffic;
+import grapevine.benchmark.http.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -21,8 +21,12 @@ public final class LoadGenerator implements AutoCloseable {
   private static final int PREPARING_CONNECTIONS = 32;
   private static final long PREPARING_SECONDS_MAX = 60;
 
+  /** Longer than the options allow. */
+  private static final long STEP_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
+
   private final LoadSettings settings;
-  private final HttpLoop loop;
+  private final Loop loop = new Loop();
+  private final ConnectionPool pool;
   private final RequestWriter writer;
   private final List<Customer> customers;
 
@@ -30,14 +34,13 @@ public final class LoadGenerator implements AutoCloseable {
   private final Deque<Customer> free;
 
   private final SplittableRandom random;
+  private int turn;
 
   public LoadGenerator(LoadSettings settings, List<byte[]> bodies) throws IOException {
     this.settings = settings;
-    this.loop =
-        new HttpLoop(
-            settings.frontEnds(),
-            settings.connectionsMax(),
-            TimeUnit.SECONDS.toNanos(settings.timeoutSeconds()));
+    this.pool =
+        new ConnectionPool(
+            loop, settings.connectionsMax(), TimeUnit.SECONDS.toNanos(settings.timeoutSeconds()));
     this.writer = new RequestWriter("bench-" + UUID.randomUUID(), bodies);
     this.customers = Stream.generate(Customer::new).limit(settings.customers()).toList();
     this.free = new ArrayDeque<>(customers);
@@ -58,8 +61,7 @@ public final class LoadGenerator implements AutoCloseable {
           new ClosedPace(
               Math.min(PREPARING_CONNECTIONS, settings.connectionsMax()), deadline, without.size());
       // All of it is warm-up, so nothing is counted.
-      loop.run(
-          new Step(pace, Mix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0)));
+      new Step(pace, Mix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0)).run();
       without = without.stream().filter(customer -> !customer.hasOrder()).toList();
     }
     return without.size();
@@ -72,9 +74,9 @@ public final class LoadGenerator implements AutoCloseable {
     Window window = Window.after(start, settings);
     Step step = new Step(pace(perSecond, seed, start, window), settings.mix(), free, window);
     OpenPace same = pace(perSecond, seed, start, window);
-    try (AlarmClock alarm = new AlarmClock(same, () -> loop.pump(step))) {
+    try (AlarmClock alarm = new AlarmClock(same, step::sendDue)) {
       alarm.start();
-      loop.run(step);
+      step.run();
     }
     return step.result(perSecond, null);
   }
@@ -84,7 +86,7 @@ public final class LoadGenerator implements AutoCloseable {
     Window window = Window.after(System.nanoTime(), settings);
     Pace pace = new ClosedPace(connections, window.endNanos(), Long.MAX_VALUE);
     Step step = new Step(pace, settings.mix(), free, window);
-    loop.run(step);
+    step.run();
     return step.result(null, connections);
   }
 
@@ -107,7 +109,7 @@ public final class LoadGenerator implements AutoCloseable {
   }
 
   /** A running step: its requests and their counts. */
-  private final class Step implements Traffic {
+  private final class Step {
     private final Pace pace;
     private final Mix mix;
     private final Deque<Customer> waiting;
@@ -130,27 +132,31 @@ public final class LoadGenerator implements AutoCloseable {
       cost = new GeneratorCost(window.startNanos());
     }
 
-    @Override
-    public long takeDue(long nowNanos, int outstanding) {
-      return pace.takeDue(nowNanos, outstanding);
+    /** Returns when no more requests are due, and each has been answered or has failed. */
+    void run() throws IOException {
+      loop.runUntil(this::sendDue, STEP_MILLIS_MAX);
     }
 
-    @Override
-    public boolean isOver(long nowNanos) {
-      return pace.isOver(nowNanos);
+    /** Returns whether the step is over. Any thread may call this. */
+    boolean sendDue() {
+      synchronized (loop) {
+        long now = System.nanoTime();
+        long due = pace.takeDue(now, pool.outstanding());
+        while (due != Pace.NOTHING) {
+          send(due);
+          due = pace.takeDue(now, pool.outstanding());
+        }
+        return pool.outstanding() == 0 && pace.isOver(now);
+      }
     }
 
-    @Override
-    public Exchange begin(long dueNanos) {
+    private void send(long dueNanos) {
       cost.begun(dueNanos);
-      return new Request(dueNanos);
-    }
-
-    @Override
-    public void notSent(Exchange exchange) {
-      Request unsent = (Request) exchange;
-      waiting.addLast(unsent.customer);
-      tally.notSent(unsent.kind, unsent);
+      Request request = new Request(dueNanos);
+      if (!pool.send(settings.frontEnds().get(turn++ % settings.frontEnds().size()), request)) {
+        waiting.addLast(request.customer);
+        tally.notSent(request.kind, request);
+      }
     }
 
     StepResult result(Double perSecond, Integer connections) {
@@ -192,7 +198,7 @@ public final class LoadGenerator implements AutoCloseable {
       }
 
       @Override
-      protected void failed(Failure failure, long nowNanos) {
+      protected void failed(Failure failure) {
         waiting.addLast(customer);
         tally.failed(kind, this, failure);
       }

@@ -1,7 +1,5 @@
 package grapevine.benchmark.load;
 
-import grapevine.benchmark.http.Traffic;
-
 /** Open loop: the schedule alone decides when requests are due, however slow the answers are. */
 final class OpenPace implements Pace {
   private final ArrivalSchedule schedule;
@@ -19,7 +17,7 @@ final class OpenPace implements Pace {
   @Override
   public long takeDue(long nowNanos, int outstanding) {
     if (next - nowNanos > 0 || next - endNanos >= 0) {
-      return Traffic.NOTHING;
+      return NOTHING;
     }
     long due = next;
     next = startNanos + schedule.next();

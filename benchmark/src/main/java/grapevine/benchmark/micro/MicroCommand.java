@@ -1,5 +1,6 @@
 package grapevine.benchmark.micro;
 
+import grapevine.benchmark.LoadOptions;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -8,7 +9,6 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -62,9 +62,9 @@ public final class MicroCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws RunnerException {
-    requireRange("--forks", forks, 1, COUNT_MAX);
-    requireRange("--iterations", iterations, 1, COUNT_MAX);
-    requireRange("--seconds", seconds, 1, SECONDS_MAX);
+    LoadOptions.requireRange(spec, "--forks", forks, 1, COUNT_MAX);
+    LoadOptions.requireRange(spec, "--iterations", iterations, 1, COUNT_MAX);
+    LoadOptions.requireRange(spec, "--seconds", seconds, 1, SECONDS_MAX);
     var options =
         new OptionsBuilder()
             .include(regex)
@@ -79,12 +79,5 @@ public final class MicroCommand implements Callable<Integer> {
       options.addProfiler(profiler);
     }
     return new Runner(options.build()).run().isEmpty() ? 1 : 0;
-  }
-
-  private void requireRange(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new ParameterException(
-          spec.commandLine(), option + " must be from " + least + " to " + most + ", not " + value);
-    }
   }
 }

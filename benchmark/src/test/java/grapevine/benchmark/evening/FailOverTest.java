@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.benchmark.http.Loop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

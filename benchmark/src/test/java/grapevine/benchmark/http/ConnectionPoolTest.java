@@ -15,9 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Shows that each request ends exactly once and with the right reason, whatever a server does. */
-class HttpLoopTest {
+class ConnectionPoolTest {
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long PATIENCE_MILLIS = 120_000;
   private static final long ON_TIME = 0;
+  private static final byte[] REQUEST = "ping".getBytes(StandardCharsets.US_ASCII);
   private static final String EMPTY = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
   @Test
@@ -62,6 +64,33 @@ class HttpLoopTest {
         .isEqualTo("200");
   }
 
+  @Test
+  void a_busy_connection_stays_and_an_idle_one_makes_room_for_another_front_end() throws Exception {
+    List<String> ends = new ArrayList<>();
+    try (ServerSocket first = listen();
+        ServerSocket second = listen();
+        Loop loop = new Loop()) {
+      Thread answering =
+          new Thread(
+              () -> {
+                answerThenBeSilent(first);
+                answerOnce(second, EMPTY);
+              });
+      answering.start();
+      ConnectionPool pool = new ConnectionPool(loop, 1, TIMEOUT_NANOS);
+      FrontEndAddress other = address(second.getLocalPort());
+
+      assertThat(pool.send(address(first.getLocalPort()), ping(ON_TIME, ends))).isTrue();
+      assertThat(pool.send(other, ping(ON_TIME, ends))).isFalse();
+      loop.runUntil(() -> pool.outstanding() == 0, PATIENCE_MILLIS);
+      assertThat(pool.send(other, ping(ON_TIME, ends))).isTrue();
+      loop.runUntil(() -> pool.outstanding() == 0, PATIENCE_MILLIS);
+
+      assertThat(ends).containsExactly("200", "200");
+      answering.join();
+    }
+  }
+
   private static String endAnsweredWith(String... pieces) throws Exception {
     try (ServerSocket server = listen()) {
       Thread answering = new Thread(() -> answerOnce(server, pieces));
@@ -75,7 +104,7 @@ class HttpLoopTest {
   private static void answerOnce(ServerSocket server, String... pieces) {
     try (Socket socket = server.accept()) {
       socket.setTcpNoDelay(true);
-      assertThat(socket.getInputStream().readNBytes(Requests.REQUEST.length)).hasSize(4);
+      assertThat(socket.getInputStream().readNBytes(REQUEST.length)).hasSize(4);
       for (String piece : pieces) {
         socket.getOutputStream().write(piece.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().flush();
@@ -88,7 +117,7 @@ class HttpLoopTest {
   /** Returns when the client has closed the connection. */
   private static void answerThenBeSilent(ServerSocket server) {
     try (Socket socket = server.accept()) {
-      socket.getInputStream().readNBytes(Requests.REQUEST.length);
+      socket.getInputStream().readNBytes(REQUEST.length);
       socket.getOutputStream().write(EMPTY.getBytes(StandardCharsets.US_ASCII));
       socket.getInputStream().readAllBytes();
     } catch (IOException e) {
@@ -100,61 +129,40 @@ class HttpLoopTest {
     return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
-  /** Sends one request for each delay. It has been due for so long when the loop takes it. */
+  /** Sends one request after the other on the only connection. Each has been due for its delay. */
   private static List<String> ends(int port, long... lateNanos) throws IOException {
-    FrontEndAddress address = FrontEndAddress.parse("http://127.0.0.1:" + port);
-    Requests requests = new Requests(lateNanos);
-    try (HttpLoop loop = new HttpLoop(List.of(address), 1, TIMEOUT_NANOS)) {
-      loop.run(requests);
+    FrontEndAddress address = address(port);
+    List<String> ends = new ArrayList<>();
+    try (Loop loop = new Loop()) {
+      ConnectionPool pool = new ConnectionPool(loop, 1, TIMEOUT_NANOS);
+      for (long late : lateNanos) {
+        assertThat(pool.send(address, ping(late, ends))).isTrue();
+        loop.runUntil(() -> pool.outstanding() == 0, PATIENCE_MILLIS);
+      }
     }
-    return requests.ends;
+    return ends;
   }
 
-  /** Requests that are sent one after the other, on the only connection. */
-  private static final class Requests implements Traffic {
-    private static final byte[] REQUEST = "ping".getBytes(StandardCharsets.US_ASCII);
+  private static FrontEndAddress address(int port) {
+    return FrontEndAddress.parse("http://127.0.0.1:" + port);
+  }
 
-    private final List<String> ends = new ArrayList<>();
-    private final long[] lateNanos;
-    private int taken;
+  private static Exchange ping(long lateNanos, List<String> ends) {
+    return new Exchange(System.nanoTime() - lateNanos) {
+      @Override
+      protected void write(ByteBuffer out, FrontEndAddress frontEnd) {
+        out.put(REQUEST);
+      }
 
-    Requests(long[] lateNanos) {
-      this.lateNanos = lateNanos;
-    }
+      @Override
+      protected void answered(HttpAnswer answer, long nowNanos) {
+        ends.add(Integer.toString(answer.status()));
+      }
 
-    @Override
-    public long takeDue(long nowNanos, int outstanding) {
-      return isOver(nowNanos) || outstanding > 0 ? NOTHING : nowNanos - lateNanos[taken++];
-    }
-
-    @Override
-    public boolean isOver(long nowNanos) {
-      return taken == lateNanos.length;
-    }
-
-    @Override
-    public Exchange begin(long dueNanos) {
-      return new Exchange(dueNanos) {
-        @Override
-        protected void write(ByteBuffer out, FrontEndAddress frontEnd) {
-          out.put(REQUEST);
-        }
-
-        @Override
-        protected void answered(HttpAnswer answer, long nowNanos) {
-          ends.add(Integer.toString(answer.status()));
-        }
-
-        @Override
-        protected void failed(Failure failure, long nowNanos) {
-          ends.add(failure.name());
-        }
-      };
-    }
-
-    @Override
-    public void notSent(Exchange exchange) {
-      ends.add("not sent");
-    }
+      @Override
+      protected void failed(Failure failure) {
+        ends.add(failure.name());
+      }
+    };
   }
 }

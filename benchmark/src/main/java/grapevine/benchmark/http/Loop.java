@@ -1,34 +1,38 @@
-package grapevine.benchmark.evening;
+package grapevine.benchmark.http;
 
-import grapevine.benchmark.http.FrontEndAddress;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
-/** The one thread of the evening: it runs timers, and reads all connections. */
-final class Loop implements AutoCloseable {
+/**
+ * Runs timers and reads all connections, on the thread that has made it. Both happen under this
+ * object's lock, so another thread that holds the lock may send without waking the loop.
+ */
+public final class Loop implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final long WAIT_MILLIS_MAX = 50;
 
+  private final Thread thread = Thread.currentThread();
   private final Selector selector = Selector.open();
   private final PriorityQueue<Timer> timers =
       new PriorityQueue<>(Comparator.comparingLong(Timer::dueNanos));
+  private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final byte[] inBytes = new byte[BUFFER_BYTES];
 
   private record Timer(long dueNanos, Runnable task) {}
 
   /** Hears what happens on a connection, until the connection is closed. */
-  interface Reader {
+  public interface Reader {
     /** The bytes are valid during this call only. */
     void received(byte[] bytes, int count);
 
@@ -36,75 +40,91 @@ final class Loop implements AutoCloseable {
     void lost();
   }
 
-  Loop() throws IOException {}
+  public Loop() throws IOException {}
 
-  void after(long millis, Runnable task) {
+  public void after(long millis, Runnable task) {
     at(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), task);
   }
 
-  void at(long dueNanos, Runnable task) {
+  public void at(long dueNanos, Runnable task) {
     timers.add(new Timer(dueNanos, task));
   }
 
-  void runFor(long millis) throws IOException {
+  public void runFor(long millis) throws IOException {
     runUntil(() -> false, millis);
   }
 
   /** Returns when the condition is true, or after this time. */
-  void runUntil(BooleanSupplier condition, long millisMax) throws IOException {
+  public void runUntil(BooleanSupplier condition, long millisMax) throws IOException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
-    for (long now = System.nanoTime();
-        now < end && !condition.getAsBoolean();
-        now = System.nanoTime()) {
-      while (!timers.isEmpty() && timers.peek().dueNanos() <= now) {
-        timers.remove().task().run();
-      }
-      long next = timers.isEmpty() ? end : Math.min(end, timers.peek().dueNanos());
-      long millis = TimeUnit.NANOSECONDS.toMillis(next - System.nanoTime()) + 1;
-      selector.select(
-          key -> ((Connection) key.attachment()).ready(),
-          Math.max(1, Math.min(millis, WAIT_MILLIS_MAX)));
+    for (long millis = turn(condition, end); millis > 0; millis = turn(condition, end)) {
+      selector.select(this::ready, millis);
     }
   }
 
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
     List.copyOf(selector.keys()).forEach(key -> ((Connection) key.attachment()).close());
     selector.close();
   }
 
+  /** Runs the due timers. Returns how many milliseconds to wait then; 0 if the run is over. */
+  private synchronized long turn(BooleanSupplier condition, long endNanos) {
+    long now = System.nanoTime();
+    while (!timers.isEmpty() && timers.peek().dueNanos() <= now) {
+      timers.remove().task().run();
+    }
+    if (now >= endNanos || condition.getAsBoolean()) {
+      return 0;
+    }
+    long next = timers.isEmpty() ? endNanos : Math.min(endNanos, timers.peek().dueNanos());
+    long millis = TimeUnit.NANOSECONDS.toMillis(next - System.nanoTime()) + 1;
+    return Math.max(1, Math.min(millis, WAIT_MILLIS_MAX));
+  }
+
+  private synchronized void ready(SelectionKey key) {
+    if (key.isValid()) {
+      ((Connection) key.attachment()).ready();
+    }
+  }
+
   /** A connection to a front end. It never calls its reader from inside a call of the reader. */
-  final class Connection {
+  public final class Connection {
     private final Reader reader;
     private SocketChannel channel;
     private SelectionKey key;
-    private String unsent;
+    private Consumer<ByteBuffer> unsent;
+    private boolean hasConnected;
     private boolean isClosed;
 
-    Connection(FrontEndAddress frontEnd, Reader reader) {
+    public Connection(FrontEndAddress frontEnd, Reader reader) {
       this.reader = reader;
       try {
         channel = SocketChannel.open();
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        boolean isConnected = channel.connect(frontEnd.socketAddress()) || channel.finishConnect();
+        hasConnected = channel.connect(frontEnd.socketAddress()) || channel.finishConnect();
         key =
             channel.register(
-                selector, isConnected ? SelectionKey.OP_READ : SelectionKey.OP_CONNECT, this);
+                selector, hasConnected ? SelectionKey.OP_READ : SelectionKey.OP_CONNECT, this);
       } catch (IOException e) {
         after(0, this::lose);
       }
+      if (!thread.equals(Thread.currentThread())) {
+        selector.wakeup(); // so that the loop watches the new connection at once
+      }
     }
 
-    /** One request at a time, so it fits into the socket's buffer. */
-    void send(String request) {
-      if (key == null || !channel.isConnected()) {
+    /** One request at a time, so it fits into the socket's buffer. It is written once connected. */
+    public void send(Consumer<ByteBuffer> request) {
+      if (key == null || !hasConnected) {
         unsent = request;
         return;
       }
+      request.accept(out.clear());
       try {
-        ByteBuffer bytes = ByteBuffer.wrap(request.getBytes(StandardCharsets.ISO_8859_1));
-        if (channel.write(bytes) < request.length()) {
+        channel.write(out.flip());
+        if (out.hasRemaining()) {
           after(0, this::lose);
         }
       } catch (IOException e) {
@@ -112,15 +132,19 @@ final class Loop implements AutoCloseable {
       }
     }
 
+    boolean hasConnected() {
+      return hasConnected;
+    }
+
     /** Closes the connection and tells the reader. */
-    void lose() {
+    public void lose() {
       if (!isClosed) {
         close();
         reader.lost();
       }
     }
 
-    void close() {
+    public void close() {
       isClosed = true;
       try {
         if (channel != null) {
@@ -133,9 +157,10 @@ final class Loop implements AutoCloseable {
 
     private void ready() {
       try {
-        if (channel.isConnected()) {
+        if (hasConnected) {
           receive();
         } else if (channel.finishConnect()) {
+          hasConnected = true;
           key.interestOps(SelectionKey.OP_READ);
           send(unsent);
         }

@@ -1,10 +1,10 @@
-package grapevine.benchmark.evening;
+package grapevine.benchmark.http;
 
 /**
  * Finds fields in the compact JSON of a front end without parsing it. A quoted name with its colon
  * cannot be part of a string, because quotes are escaped there.
  */
-final class JsonText {
+public final class JsonText {
   private JsonText() {}
 
   /**
@@ -12,11 +12,10 @@ final class JsonText {
    *
    * @param field with its quotes and colon
    */
-  static String string(String json, String field, int from) {
+  public static String string(String json, String field, int from) {
     int at = json.indexOf(field, from);
     int quote = at + field.length();
-    return at < 0 || json.charAt(quote) != '"'
-        ? null
-        : json.substring(quote + 1, json.indexOf('"', quote + 1));
+    int end = at >= 0 && json.startsWith("\"", quote) ? json.indexOf('"', quote + 1) : -1;
+    return end < 0 ? null : json.substring(quote + 1, end);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,9 +121,9 @@ class WordsAndNumbersTest {
 
   @Test
   void only_stated_diets_count() {
-    assertThat(Diets.read("Vegan, Gluten free, HALAL")).containsExactly("vegan", "halal");
-    assertThat(Diets.read("Suitable for vegetarians")).containsExactly("vegetarian");
-    assertThat(Diets.read("vegan on request; non-vegetarian; Vegan (ask)")).isEqualTo(List.of());
+    assertThat(diets("Vegan, Gluten free, HALAL")).containsExactly("vegan", "halal");
+    assertThat(diets("Suitable for vegetarians")).containsExactly("vegetarian");
+    assertThat(diets("vegan on request; non-vegetarian; Vegan (ask)")).isEqualTo(List.of());
   }
 
   @Test
@@ -133,5 +134,9 @@ class WordsAndNumbersTest {
         .isEqualTo("Cod&Chips <5 min, I <3 it &copy");
     assertThat(Texts.plain("Cafe\u0301\r\n")).isEqualTo("Café");
     assertThat(Texts.plain("<p> </p>")).isNull();
+  }
+
+  private static List<String> diets(String text) {
+    return Diets.read(text, Map.of()).diets();
   }
 }

@@ -14,7 +14,6 @@ import grapevine.ordering.restaurants.RestaurantProfile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +106,7 @@ final class Country {
   }
 
   static Hash128 hash(String name) {
-    return Hash128.of("grapevine/evening/1", name.getBytes(StandardCharsets.UTF_8));
+    return Hash128.ofText("grapevine/evening/1", name);
   }
 
   private static List<Town> builtInTowns() {

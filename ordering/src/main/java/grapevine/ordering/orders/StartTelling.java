@@ -4,7 +4,6 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The customer of an open order has given a contact after placing it. From now on its events are
@@ -20,6 +19,6 @@ public record StartTelling(String orderId, OrderStatus status, long atMillis) im
 
   /** It comes from the order's id, so an order has one such row, however often it is sent. */
   public static Hash128 callIdOf(String orderId) {
-    return Hash128.of("grapevine/start-telling/1", orderId.getBytes(StandardCharsets.UTF_8));
+    return Hash128.ofText("grapevine/start-telling/1", orderId);
   }
 }

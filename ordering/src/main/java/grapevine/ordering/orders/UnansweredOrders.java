@@ -19,7 +19,6 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,8 +50,7 @@ public final class UnansweredOrders implements AutoCloseable {
      * several replica managers make it, it is one update.
      */
     public Update expiry() {
-      Hash128 hash =
-          Hash128.of("grapevine/call/expire/1", orderId.getBytes(StandardCharsets.UTF_8));
+      Hash128 hash = Hash128.ofText("grapevine/call/expire/1", orderId);
       Operation command =
           new OrderCommand(
               orderId,

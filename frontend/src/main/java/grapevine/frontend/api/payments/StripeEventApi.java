@@ -17,7 +17,6 @@ import grapevine.ordering.payments.AskProvider;
 import grapevine.ordering.payments.CompareNow;
 import grapevine.ordering.payments.Statement.Stage;
 import grapevine.stripe.StripeEvents;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -55,8 +54,7 @@ record StripeEventApi(
    * @param occasion the same occasion asks only once
    */
   static CompletableFuture<Void> askProvider(ClusterCall call, String orderId, String occasion) {
-    Hash128 callId =
-        Hash128.of("grapevine/call/ask-provider/1", occasion.getBytes(StandardCharsets.UTF_8));
+    Hash128 callId = Hash128.ofText("grapevine/call/ask-provider/1", occasion);
     return call.force(callId, callId, new AskProvider(orderId, call.nowMillis()))
         .thenAccept(ruled -> {});
   }
@@ -79,8 +77,7 @@ record StripeEventApi(
   /** The comparison of the account finds the order. Such events are rare. */
   private static CompletableFuture<?> compare(ClusterCall call, StripeEvents.Event event) {
     String account = Json.read(call.request().body(), JsonNode.class).path("account").asText();
-    Hash128 callId =
-        Hash128.of("grapevine/call/compare-now/1", event.id().getBytes(StandardCharsets.UTF_8));
+    Hash128 callId = Hash128.ofText("grapevine/call/compare-now/1", event.id());
     return call.force(callId, callId, new CompareNow(account, call.nowMillis()));
   }
 

@@ -7,7 +7,7 @@ import {jobsView} from './deliveries/jobs.js';
 import {talkView} from './orders/talk-view.js';
 import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {h, notice} from './shared/dom.js';
+import {h, notice, setOrRemove} from './shared/dom.js';
 import {deliversForAll, drivesFor, knowRights, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
 import {follow} from './shared/stream-lists.js';
@@ -54,16 +54,12 @@ function deliveryTalk(context) {
 function markTab() {
   const here = address(place().name === 'finished' ? 'finished' : '');
   for (const tab of document.getElementById('views').children) {
-    tab.getAttribute('href') === here ? tab.setAttribute('aria-current', 'page') : tab.removeAttribute('aria-current');
+    setOrRemove(tab, 'aria-current', tab.getAttribute('href') === here && 'page');
   }
 }
 
 window.addEventListener('hashchange', markTab);
 markTab();
-document.querySelector('.skip').addEventListener('click', event => {
-  event.preventDefault();
-  main.focus();
-});
 startBanner(document.getElementById('banner'));
 start(main, {'': forCouriers(workView), finished: forCouriers(historyView), order: forCouriers(deliveryTalk)}, 'Grapevine');
 onSession((me, why) => why && go('#/'));

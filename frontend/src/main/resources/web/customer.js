@@ -7,7 +7,7 @@ import {menuView, shopBefore} from './restaurants/customer-menu.js';
 import {favouritesView, restaurantsView} from './restaurants/customer-restaurants.js';
 import {account, onSession, Problem} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {h} from './shared/dom.js';
+import {h, setOrRemove} from './shared/dom.js';
 import {address, go, place, showAs, start} from './shared/router.js';
 
 const main = document.getElementById('main');
@@ -73,11 +73,7 @@ function label() {
   const basket = document.getElementById('basket-link');
   basket.textContent = isOpenOrder() ? 'Order pending' : count ? `Basket (${count})` : 'Basket';
   // A phone shows only the icon, with this on it.
-  if (isOpenOrder() || count) {
-    basket.dataset.count = isOpenOrder() ? '!' : count;
-  } else {
-    delete basket.dataset.count;
-  }
+  setOrRemove(basket, 'data-count', isOpenOrder() ? '!' : count);
   document.querySelector('#account-link span').textContent = account()?.name ?? 'Log in';
 }
 
@@ -85,18 +81,10 @@ function mark() {
   const name = place().name;
   for (const link of document.querySelectorAll('header nav a')) {
     const isHere = link.getAttribute('href') === address(name) || (name === '' && link.getAttribute('href') === '#/');
-    if (isHere) {
-      link.setAttribute('aria-current', 'page');
-    } else {
-      link.removeAttribute('aria-current');
-    }
+    setOrRemove(link, 'aria-current', isHere && 'page');
   }
 }
 
-document.querySelector('.skip').addEventListener('click', event => {
-  event.preventDefault();
-  main.focus();
-});
 const served = servedShop();
 window.addEventListener('hashchange', () => (leaveShopAddress(), mark(), label()));
 onBasket(label);

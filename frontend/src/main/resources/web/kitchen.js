@@ -23,7 +23,7 @@ import {termsView} from './restaurants/kitchen-terms.js';
 import {vatView} from './restaurants/kitchen-vat.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {button, field, fill, h, notice} from './shared/dom.js';
+import {button, field, fill, h, notice, submitted} from './shared/dom.js';
 import {word} from './shared/format.js';
 import {openingOf} from './shared/opening.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
@@ -121,10 +121,8 @@ async function known(id) {
 /** Operators can open any restaurant by its id. */
 function byId() {
   const id = field('Restaurant', {id: 'restaurant', required: true, autocomplete: 'off'}, 'Its id, like dh1-3le-burger');
-  return h('form', {class: 'panel login', onsubmit: event => {
-    event.preventDefault();
-    go(address('inbox', id.input.value.trim()));
-  }}, id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'), toOffice()));
+  return h('form', {class: 'panel login', onsubmit: submitted(() => go(address('inbox', id.input.value.trim())))},
+    id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'), toOffice()));
 }
 
 /** Shows the tabs of the current restaurant, and follows its orders. */
@@ -194,10 +192,6 @@ async function allTerms(context) {
   return [title, drivers, terms];
 }
 
-document.querySelector('.skip').addEventListener('click', event => {
-  event.preventDefault();
-  main.focus();
-});
 window.addEventListener('hashchange', links);
 onSession(links);
 links();

@@ -5,7 +5,7 @@ import {ask, get, post, wait} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {brandAs, brandAsOnlyShop, brandName} from './shared/brand.js';
 import {call} from './shared/dish-facts.js';
-import {button, field, fill, h, notice} from './shared/dom.js';
+import {button, field, fill, h, notice, submitted, trying} from './shared/dom.js';
 import {isOver, statusText} from './shared/format.js';
 import {address, progress, start} from './shared/router.js';
 import {receiptPaper} from './takings/receipt-paper.js';
@@ -66,33 +66,23 @@ function confirmView({argument: secret}, isOfAccount) {
   const password = isOfAccount && field('Your password', {id: 'password', type: 'password', required: true, autocomplete: 'current-password'},
     'This address can then reset your password, so we check that the account is yours.');
   const said = h('div', {'aria-live': 'assertive'});
-  const press = button('Confirm my address', async () => {
-    try {
-      if (form.reportValidity()) {
-        await post('/v1/mail-links/confirm', {secret, ...(password && {password: password.input.value})});
-        fill(form, notice('good', h('p', {}, 'Your address is confirmed.')), h('p', {}, h('a', {href: '/', class: 'button'}, 'Order food')));
-      }
-    } catch (problem) {
-      fill(said, refusal(problem));
+  const press = button('Confirm my address', () => trying(said, async () => {
+    if (form.reportValidity()) {
+      await post('/v1/mail-links/confirm', {secret, ...(password && {password: password.input.value})});
+      fill(form, notice('good', h('p', {}, 'Your address is confirmed.')), h('p', {}, h('a', {href: '/', class: 'button'}, 'Order food')));
     }
-  }, {class: 'main', id: 'confirm'});
-  const form = h('form', {onsubmit: event => {
-    event.preventDefault();
-    press.click();
-  }}, h('p', {}, 'Confirm it only if you have given it here yourself.'), password, said, h('p', {class: 'actions'}, press));
+  }), {class: 'main', id: 'confirm'});
+  const form = h('form', {onsubmit: submitted(() => press.click())},
+    h('p', {}, 'Confirm it only if you have given it here yourself.'), password, said, h('p', {class: 'actions'}, press));
   return [h('h1', {}, 'Confirm your e-mail address'), form];
 }
 
 function stopView({argument: secret}) {
   const said = h('div', {id: 'said', 'aria-live': 'polite'});
-  const choice = (label, stopped, done, attributes) => button(label, async () => {
-    try {
-      await post('/v1/mail-links/stop', {secret, stopped});
-      fill(said, notice('good', h('p', {}, done)));
-    } catch (problem) {
-      fill(said, refusal(problem));
-    }
-  }, attributes);
+  const choice = (label, stopped, done, attributes) => button(label, () => trying(said, async () => {
+    await post('/v1/mail-links/stop', {secret, stopped});
+    fill(said, notice('good', h('p', {}, done)));
+  }), attributes);
   return [
     h('h1', {}, 'Stop our mails'),
     h('p', {}, 'Your address then gets no mail about any order, whoever gives it. If you have confirmed it for an account, it still gets links for a new password.'),
@@ -102,8 +92,6 @@ function stopView({argument: secret}) {
     said,
   ];
 }
-
-const refusal = problem => notice('bad', h('p', {}, problem.message));
 
 startBanner(document.getElementById('banner'));
 start(document.getElementById('main'), {

@@ -79,10 +79,6 @@ const VIEWS = {
   menu: context => setUpView({...context, argument: ''}),
 };
 
-document.querySelector('.skip').addEventListener('click', event => {
-  event.preventDefault();
-  main.focus();
-});
 window.addEventListener('hashchange', links);
 onSession(links);
 links();

@@ -1,7 +1,7 @@
 // "Forgot your password?": a link by e-mail, or from the operator.
 
 import {get, post} from '../shared/api.js';
-import {answerOf, button, field, fill, h, notice} from '../shared/dom.js';
+import {answerOf, button, field, fill, h, notice, submitted} from '../shared/dom.js';
 
 const OPERATOR = 'Ask the people who run this site for a link with which you choose a new password.';
 
@@ -27,10 +27,8 @@ async function askForLink(known) {
       name.say(problem.message);
     }
   }, {class: 'main', id: 'mail-link'});
-  const form = h('form', {onsubmit: event => {
-    event.preventDefault();
-    send.click();
-  }}, settings.mailFrom ? [name, h('p', {class: 'actions'}, send, close('Cancel'))] : [h('p', {}, OPERATOR), close('Close')]);
+  const form = h('form', {onsubmit: submitted(() => send.click())},
+    settings.mailFrom ? [name, h('p', {class: 'actions'}, send, close('Cancel'))] : [h('p', {}, OPERATOR), close('Close')]);
   const dialog = h('dialog', {'aria-labelledby': 'forgotten-title'}, h('h2', {id: 'forgotten-title'}, 'Forgot your password?'), form);
   return answerOf(dialog);
 }

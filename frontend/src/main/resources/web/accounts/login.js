@@ -2,7 +2,7 @@
 
 import {signUpEmail} from '../contacts/email.js';
 import {account, logIn, logOut, signUp} from '../shared/api.js';
-import {button, field, h, notice} from '../shared/dom.js';
+import {button, field, h, notice, submitted} from '../shared/dom.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {forgotten} from './forgotten.js';
 import {changePassword} from './password.js';
@@ -57,10 +57,8 @@ export function loginForm({role = null, canSignUp = true, done}) {
       }
     });
   }
-  const form = h('form', {class: 'panel login', onsubmit: event => {
-    event.preventDefault();
-    work(logIn);
-  }}, name, password, email, canSignUp && privacyLink(), said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
+  const form = h('form', {class: 'panel login', onsubmit: submitted(() => work(logIn))},
+    name, password, email, canSignUp && privacyLink(), said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
   return form;
 }
 

@@ -1,7 +1,7 @@
 // Changes the password of whoever is logged in.
 
 import {account, put} from '../shared/api.js';
-import {answerOf, button, field, fill, h, notice} from '../shared/dom.js';
+import {answerOf, button, complaint, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {forgotten} from './forgotten.js';
 
 export function changePassword() {
@@ -23,21 +23,14 @@ export function changePassword() {
       done.focus();
     } catch (problem) {
       const wrong = {'/oldPassword': old, '/password': next}[problem.document?.pointer];
-      wrong ? wrong.say(problem.message) : fill(said, notice('bad', h('p', {}, problem.message)));
+      wrong ? wrong.say(problem.message) : fill(said, complaint(problem));
       wrong?.input.focus();
     }
   };
-  const form = h('form', {onsubmit: async event => {
-    event.preventDefault();
-    if (press.getAttribute('aria-busy') !== 'true') {
-      press.setAttribute('aria-busy', 'true');
-      await save();
-      press.removeAttribute('aria-busy');
-    }
-  }},
-  // Tells a password manager which of its entries changes.
-  h('input', {hidden: true, autocomplete: 'username', value: account()?.name}),
-  old, next, shown, said, h('p', {class: 'actions'}, press, close('Cancel')), forgotten(() => account()?.name));
+  const form = h('form', {onsubmit: submitted(() => unlessBusy(press, save))},
+    // Tells a password manager which of its entries changes.
+    h('input', {hidden: true, autocomplete: 'username', value: account()?.name}),
+    old, next, shown, said, h('p', {class: 'actions'}, press, close('Cancel')), forgotten(() => account()?.name));
   const dialog = h('dialog', {'aria-labelledby': 'password-title'}, h('h2', {id: 'password-title'}, 'Change your password'), form);
   return answerOf(dialog);
 }

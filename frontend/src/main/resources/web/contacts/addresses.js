@@ -1,7 +1,7 @@
 // The delivery addresses that are kept with an account. A guest's last address stays in the browser.
 
 import {account, get, post, remove} from '../shared/api.js';
-import {button, fill, h, notice, parts} from '../shared/dom.js';
+import {button, complaint, fill, h, parts} from '../shared/dom.js';
 import {addressLines} from '../shared/format.js';
 import {isBelowLevel} from '../shared/frontends.js';
 import {forget, read} from '../shared/store.js';
@@ -42,7 +42,7 @@ export function addressList(signal) {
   const title = h('h2', {tabindex: -1}, 'Your addresses');
   const list = h('div');
   const said = h('div', {'aria-live': 'assertive'});
-  const fail = problem => signal.aborted || fill(said, notice('bad', h('p', {}, problem.message)));
+  const fail = problem => signal.aborted || fill(said, complaint(problem));
   const drop = saved => remove(`${PATH}/${encodeURIComponent(saved.id)}`).then(left => {
     // Otherwise the next checkout would offer it again.
     if (read('details', {}).line1 === saved.line1) {

@@ -1,7 +1,7 @@
 // A customer's e-mail address: at the checkout, at sign-up, on the page of an order, and in the account.
 
 import {get, post, put, remove, wait} from '../shared/api.js';
-import {button, field, fill, h, notice} from '../shared/dom.js';
+import {button, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {forget, read, write} from '../shared/store.js';
 
@@ -117,10 +117,8 @@ export function emailPanel(me, leaving) {
     const send = button(found.email && !found.confirmed ? 'Send the link' : 'Save', () => form.reportValidity() && act(
       () => found.confirmed && email.input.value.trim() === found.email ? found : post(`${PATH}/confirmation`, {email: email.input.value}),
       after => after.confirmed ? 'Saved.' : `A link is on its way to ${after.email}. Open it to confirm the address.`), {class: 'main', id: 'save-email'});
-    const form = h('form', {onsubmit: event => {
-      event.preventDefault();
-      send.click();
-    }}, email, h('p', {class: 'actions'}, found.mailIsOn && send,
+    const form = h('form', {onsubmit: submitted(() => send.click())},
+      email, h('p', {class: 'actions'}, found.mailIsOn && send,
       found.email && button('Remove', () => act(() => remove(PATH), () => 'Your address is removed.'), {class: 'quiet', id: 'remove-email'})));
     element.hidden = !found.mailIsOn && !found.email && !news;
     fill(element, h('h2', {id: 'email-title', tabindex: -1}, 'E-mail'), news && notice('good', h('p', {}, news)), keptBack(found), unconfirmed(found, me), form);

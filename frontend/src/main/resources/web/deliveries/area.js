@@ -3,7 +3,7 @@
 
 import {postcodeField, suggested} from '../places/postcode.js';
 import {account, get, withQuery} from '../shared/api.js';
-import {button, field, fill, h, notice, select} from '../shared/dom.js';
+import {button, field, fill, h, notice, select, submitted, trying} from '../shared/dom.js';
 import {distance, tidyPostcode} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {forget, read, write} from '../shared/store.js';
@@ -57,10 +57,7 @@ function summary(area) {
   return area ? `Nearest first, ${inWords(area).replace(/ (?=...$)/, '\u00a0')}` : 'From everywhere. Choose your area';
 }
 
-const form = (choose, ...content) => h('form', {onsubmit: event => {
-  event.preventDefault();
-  choose();
-}}, ...content);
+const form = (choose, ...content) => h('form', {onsubmit: submitted(choose)}, ...content);
 
 function byDistricts(area, check, keep) {
   const districts = field('Districts', {id: 'districts', value: area?.districts ?? '', required: true, maxlength: 200, autocomplete: 'off',
@@ -68,12 +65,10 @@ function byDistricts(area, check, keep) {
   const said = h('div', {id: 'districts-said', 'aria-live': 'assertive'});
   return form(async () => {
     const typed = districts.input.value.trim().toUpperCase();
-    try {
+    await trying(said, async () => {
       await check({districts: typed || ','});
       keep({districts: typed});
-    } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.message)));
-    }
+    });
   }, districts, said, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'choose-districts'}, 'Show these districts')));
 }
 

@@ -3,7 +3,7 @@
 import {lastStep} from '../orders/cards.js';
 import {collected} from '../payments/due.js';
 import {get, withQuery} from '../shared/api.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, fill, h} from '../shared/dom.js';
 import {clock, money, plural, statusText} from '../shared/format.js';
 import {dayOf, today} from '../shared/opening.js';
 
@@ -19,7 +19,7 @@ export async function historyView({leaving}) {
     const all = byDay([...finished.values()]);
     fill(days, all.map(([date, deliveries], index) => day(date, deliveries, Boolean(page.nextCursor) && index === all.length - 1)));
     const older = page.nextCursor && button('Show older ones', () => load(page.nextCursor).catch(
-      problem => fill(more, notice('bad', h('p', {}, problem.message)), older)), {id: 'older'});
+      problem => fill(more, complaint(problem), older)), {id: 'older'});
     fill(more, older ?? (finished.size === 0 && h('p', {}, 'You have not finished a delivery yet.')));
   };
   await load(null);

@@ -7,7 +7,7 @@ import {cards, commander, contact, deliverTo, linesOf, liveLine, withReason} fro
 import {dueMark} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {distance, isOver, plural, statusText, typed, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
@@ -77,7 +77,7 @@ function ownOffers(watch, said) {
     list: (orders, hasMore) => show(id, orders, hasMore),
     refused: problem => {
       show(id, [], false);
-      fill(said, notice('bad', h('p', {}, problem.message)));
+      fill(said, complaint(problem));
     },
   }));
   return free.element;
@@ -217,7 +217,7 @@ function ownCard(first) {
       show();
     },
     answered(problem) {
-      fill(wrong, problem && notice('bad', h('p', {}, problem.message)));
+      fill(wrong, problem && complaint(problem));
       // After a refusal, the same buttons are there again.
       shown = problem ? '' : shown;
       show();

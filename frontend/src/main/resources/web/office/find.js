@@ -1,7 +1,7 @@
 // One search box for restaurants, accounts and orders.
 
 import {get, put} from '../shared/api.js';
-import {confirmed, field, fill, h, parts, select} from '../shared/dom.js';
+import {confirmed, field, fill, h, parts, select, submitted} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {accountCard} from './accounts.js';
@@ -18,10 +18,8 @@ export function searchBox(id = '', text = '', days = '1') {
     'An order’s number, a name, a phone number or a postcode.');
   const find = () => go(address('find', id, {q: said.input.value.trim(), days: period.input.value}));
   const period = select('Orders of the last', [...PERIODS], days, null, {id: 'days'});
-  return h('form', {class: 'panel editor', role: 'search', onsubmit: event => {
-    event.preventDefault();
-    find();
-  }}, h('div', {class: 'pair'}, said, period), h('button', {type: 'submit', class: 'main', id: 'find'}, 'Find'));
+  return h('form', {class: 'panel editor', role: 'search', onsubmit: submitted(find)},
+    h('div', {class: 'pair'}, said, period), h('button', {type: 'submit', class: 'main', id: 'find'}, 'Find'));
 }
 
 export async function findView({argument: id, query, leaving}) {

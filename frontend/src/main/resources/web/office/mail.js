@@ -3,7 +3,7 @@
 import {ADDRESS} from '../contacts/email.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {get, post, put, wait} from '../shared/api.js';
-import {button, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 
@@ -51,7 +51,7 @@ export async function mailView({leaving}) {
     }, from),
     saving({id: 'test', label: 'Send a test mail', fields: () => ({'/email': to}), read: () => ({email: to.input.value}), save: test}, to),
     h('h2', {}, 'The last mails'),
-    h('p', {}, button('Look again', () => look().then(show, problem => fill(list, notice('bad', h('p', {}, problem.message)))), {class: 'quiet', id: 'again'})),
+    h('p', {}, button('Look again', () => look().then(show, problem => fill(list, complaint(problem))), {class: 'quiet', id: 'again'})),
     list,
   ];
 }

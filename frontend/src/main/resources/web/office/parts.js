@@ -1,7 +1,7 @@
 // Parts that the office's views share.
 
 import {get, post, withQuery} from '../shared/api.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, fill, h, trying} from '../shared/dom.js';
 import {plural} from '../shared/format.js';
 import {linkBox} from '../shared/link-box.js';
 import {dial} from '../shared/phone.js';
@@ -56,13 +56,8 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
 }
 
 /** A button whose work returns what to show in `said`. A refusal is shown there too. */
-export const action = (label, name, said, work) => button(label, async () => {
-  try {
-    fill(said, await work());
-  } catch (problem) {
-    fill(said, notice('bad', h('p', {}, problem.message)));
-  }
-}, {class: 'quiet', 'data-do': name});
+export const action = (label, name, said, work) =>
+  button(label, () => trying(said, async () => fill(said, await work())), {class: 'quiet', 'data-do': name});
 
 export const saying = () => h('div', {'aria-live': 'polite'});
 

@@ -3,7 +3,7 @@
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, facts} from '../shared/dish-facts.js';
-import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, confirmed, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, clock, dishName, ERASED, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 
@@ -113,18 +113,8 @@ export const startCooking = (order, command) => button('Start cooking', async ()
 /** A button for a final step. It first opens a form that asks for the reason. */
 export function withReason(id, label, question, work) {
   const why = field(question, {id: `${id}-why`, required: true});
-  const form = h('form', {class: 'reason', hidden: true, onsubmit: async event => {
-    event.preventDefault();
-    if (form.getAttribute('aria-busy') === 'true') {
-      return;
-    }
-    form.setAttribute('aria-busy', 'true');
-    try {
-      await work(why.input.value.trim());
-    } finally {
-      form.removeAttribute('aria-busy');
-    }
-  }}, why, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, label), button('Back', () => turn(false), {class: 'quiet'})));
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, () => work(why.input.value.trim())))},
+    why, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, label), button('Back', () => turn(false), {class: 'quiet'})));
   const open = button(label, () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': id});
   const turn = isOpen => {
     form.hidden = !isOpen;

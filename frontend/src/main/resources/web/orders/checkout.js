@@ -6,7 +6,7 @@ import {wayChoice} from '../payments/ways.js';
 import {suggested} from '../places/postcode.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {ask, get} from '../shared/api.js';
-import {button, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {clock, dishName, money, typed, when} from '../shared/format.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -99,16 +99,13 @@ class Checkout {
       basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and the notes.')),
       this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not in the basket: ${this.missing.join(', ')}.`)),
       basketNow().before?.repriced.length > 0 && notice('warn', h('p', {id: 'repriced'}, basketNow().before.repriced.join(' '))),
-      h('form', {class: 'checkout', onsubmit: event => {
-        event.preventDefault();
-        this.place();
-      }},
-      h('div', {},
-        h('section', {class: 'panel'}, this.lines),
-        h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
-        this.details.element, this.email),
-      h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'}, this.whyNot,
-        h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
+      h('form', {class: 'checkout', onsubmit: submitted(() => this.place())},
+        h('div', {},
+          h('section', {class: 'panel'}, this.lines),
+          h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
+          this.details.element, this.email),
+        h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'}, this.whyNot,
+          h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
   }
 
@@ -201,7 +198,7 @@ class Checkout {
         this.quote = null;
         this.placeButton.disabled = true;
         this.showWhyNot([{pointer: problem.code?.startsWith('POSTCODE_') ? '/postcode' : '', detail: problem.message}]);
-        fill(this.price, h('h2', {}, 'Price'), notice('bad', h('p', {}, problem.message)),
+        fill(this.price, h('h2', {}, 'Price'), complaint(problem),
           suggested(problem, postcode => this.details.correct(postcode)), h('p', {}, button('Try again', () => this.refresh())));
       }
     } finally {

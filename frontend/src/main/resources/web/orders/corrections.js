@@ -1,7 +1,7 @@
 // Takes dishes off an order, and lets an operator correct one that is completed.
 
 import {givenBack, isPaidOnline} from '../payments/due.js';
-import {button, field, h} from '../shared/dom.js';
+import {button, field, h, submitted} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {withChoices, withReason} from './cards.js';
 
@@ -17,14 +17,13 @@ export function shortening(order, command) {
   const why = field('What should the customer know?', {id: `short-${order.id}-why`, required: true});
   const changed = () => order.lines.flatMap(({quantity}, line) =>
     Number(left[line].input.value) < quantity ? [{line, quantity: Number(left[line].input.value)}] : []);
-  const form = h('form', {class: 'reason', hidden: true, onsubmit: event => {
-    event.preventDefault();
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => {
     if (changed().length) {
       command('shorten', {lines: changed(), reason: why.input.value.trim()});
     } else {
       left[0].input.focus();
     }
-  }}, h('p', {}, isDone ? `How many of each did the customer get? ${whoGivesBack(order)}` : 'How many of each are left? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
+  })}, h('p', {}, isDone ? `How many of each did the customer get? ${whoGivesBack(order)}` : 'How many of each are left? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
   h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Take off'), button('Back', () => turn(false), {class: 'quiet'})));
   const open = button(isDone ? 'Take dishes off' : 'Something ran out', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
   const turn = isOpen => {

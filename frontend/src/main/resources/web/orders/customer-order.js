@@ -8,7 +8,7 @@ import {standing} from '../payments/standing.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
 import {askBy, call, facts} from '../shared/dish-facts.js';
-import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
+import {button, complaint, confirmed, fill, h, notice, parts} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {address, failure} from '../shared/router.js';
@@ -185,7 +185,7 @@ function commands(path, order, actions, leaving) {
     try {
       await post(`${path}/cancel`, {}, {key});
     } catch (problem) {
-      said.replaceChildren(notice('bad', h('p', {}, problem.message)));
+      said.replaceChildren(complaint(problem));
       actions.append(said);
     }
   }, {id: 'cancel', class: 'quiet'});

@@ -3,7 +3,7 @@
 import {receiptLink} from '../payments/refunds.js';
 import {standingInBrief} from '../payments/standing.js';
 import {account, get, withQuery} from '../shared/api.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -72,7 +72,7 @@ export async function reorder(orderId, said, leaving) {
     write('checkout', {service: today.request.service, voucher: '', tipPence: 0});
     go(address('checkout'));
   } catch (problem) {
-    fill(said, notice('bad', h('p', {}, problem.message)));
+    fill(said, complaint(problem));
   }
 }
 

@@ -1,7 +1,7 @@
 // The kitchen's part in a delivery: it hands the order to one of its drivers, takes it out itself, or takes it back.
 
 import {account, get} from '../shared/api.js';
-import {answerOf, button, confirmed, fill, h, notice} from '../shared/dom.js';
+import {answerOf, button, complaint, confirmed, fill, h} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {may} from '../shared/rights.js';
 import {address, progress} from '../shared/router.js';
@@ -75,7 +75,7 @@ async function chosenDriver(order) {
       ? h('p', {class: 'actions'}, names.map(name => choice(h('bdi', {}, name), {driver: name}, {class: 'main', 'data-driver': name})))
       : h('p', {}, 'The restaurant has no drivers yet. ',
         may('OWN', order.restaurantId) ? h('a', {href: address('staff', order.restaurantId)}, 'Invite one') : 'The owner can invite them.'));
-  }, problem => fill(drivers, notice('bad', h('p', {}, problem.message))));
+  }, problem => fill(drivers, complaint(problem)));
   await answerOf(dialog);
   return chosen;
 }

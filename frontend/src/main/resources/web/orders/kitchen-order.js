@@ -5,7 +5,7 @@ import {markHeard} from '../messages/unread.js';
 import {dueMark, moneyTrouble} from '../payments/due.js';
 import {receiptLink, refundList, refundPanel} from '../payments/refunds.js';
 import {call} from '../shared/dish-facts.js';
-import {answerOf, button, fill, h, notice, parts, select} from '../shared/dom.js';
+import {answerOf, button, complaint, fill, h, notice, parts, select} from '../shared/dom.js';
 import {addressLines, ERASED, isOver, money, plural, statusOf, when} from '../shared/format.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
@@ -70,7 +70,7 @@ export function openOrder(first, minutes) {
     if (isOver(order.status) && !isFollowed && !leaving.signal.aborted) {
       // No board follows a past order, but it can still be refunded or erased.
       isFollowed = true;
-      const stop = follow(`order:${first.id}`, {list: ([newest]) => newest && show(newest), refused: problem => fill(said, notice('bad', h('p', {}, problem.message)))});
+      const stop = follow(`order:${first.id}`, {list: ([newest]) => newest && show(newest), refused: problem => fill(said, complaint(problem))});
       leaving.signal.addEventListener('abort', stop, {once: true});
     }
   };

@@ -1,7 +1,7 @@
 // An order that waits for its online payment: the way to Stripe's page and back, and the door as the way out.
 
 import {get, newKey, post} from '../shared/api.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {clock, money} from '../shared/format.js';
 import {progress} from '../shared/router.js';
 import {atTheDoor, playgroundNotice, WAYS, where, whereAndHow} from './ways.js';
@@ -83,5 +83,5 @@ const doorWays = (order, signal) => get(`/v1/restaurants/${encodeURIComponent(or
 function doorButton(path, service, method, said, changed) {
   const key = newKey();
   return button(`Pay ${whereAndHow(service, method)}`, () => post(`${path}/pay-at-door`, {method}, {key}).then(changed,
-    problem => fill(said, notice('bad', h('p', {}, problem.message)))), {'data-door': method});
+    problem => fill(said, complaint(problem))), {'data-door': method});
 }

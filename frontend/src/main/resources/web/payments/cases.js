@@ -1,7 +1,7 @@
 // Money that needs a person: the list, and a notice that leads to it.
 
 import {get, newKey, post, withQuery} from '../shared/api.js';
-import {button, confirmed, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, fill, h, notice} from '../shared/dom.js';
 import {money, plural, when} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 import {caseWords} from './case-words.js';
@@ -38,7 +38,7 @@ function oneCase(path, order, found) {
       await send().then(() => {
         tick.remove();
         fill(said, notice('good', h('p', {}, 'Dealt with.'))).focus();
-      }, problem => fill(said, notice('bad', h('p', {}, problem.message))));
+      }, problem => fill(said, complaint(problem)));
     }
   }, {class: 'quiet', 'data-do': 'tick-off'});
   return h('div', {'data-kind': found.kind}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice), h('p', {class: 'actions'}, tick), said);

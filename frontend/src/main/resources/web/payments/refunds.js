@@ -2,7 +2,7 @@
 
 import {penceOf, pounds} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
-import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
 import {collected, givenBack, overpaid} from './due.js';
 
@@ -59,7 +59,7 @@ export function refundPanel(orderId, changed) {
     return refund.state === 'FAILED' && button('Repaid by hand', async () => {
       if (await confirmed(`Has the customer got ${money(refund.pence)}?`, 'This only notes that the restaurant has paid it back itself. No money moves.', 'Yes, it is repaid', 'Not yet')) {
         await post(`${path}/${encodeURIComponent(refund.id)}/repaid`, {}, {key}).then(order => (fill(said), changed(order)),
-          problem => fill(said, notice('bad', h('p', {}, problem.message))));
+          problem => fill(said, complaint(problem)));
       }
     }, {class: 'quiet', 'data-do': 'repaid'});
   };
@@ -122,15 +122,12 @@ function refundForm(path, said, changed) {
       fill(said, notice('bad', h('p', {}, request.isOpen ? 'We do not know yet whether this was refunded. Press again; it cannot be refunded twice.' : problem.message)));
     }
   };
-  const form = h('form', {class: 'reason', hidden: true, onsubmit: async event => {
-    event.preventDefault();
-    const request = press.getAttribute('aria-busy') !== 'true' && (sent ?? typed());
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(press, async () => {
+    const request = sent ?? typed();
     if (request) {
-      press.setAttribute('aria-busy', 'true');
       await send(request);
-      press.removeAttribute('aria-busy');
     }
-  }}, how, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
+  }))}, how, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
   const open = button('Refund …', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'refund'});
   const turn = isOpen => {
     form.hidden = !isOpen;

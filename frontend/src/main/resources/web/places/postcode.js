@@ -1,7 +1,7 @@
 // The start view: asks for a postcode and completes it.
 
 import {get, withQuery} from '../shared/api.js';
-import {button, field, h} from '../shared/dom.js';
+import {button, field, h, submitted} from '../shared/dom.js';
 import {picture} from '../shared/picture.js';
 import {address, go} from '../shared/router.js';
 import {icon} from '../shared/states.js';
@@ -35,13 +35,12 @@ export async function startView() {
 export function postcodeForm(postcode) {
   const input = postcodeField(postcode);
   input.dataset.icon = 'pin';
-  return h('form', {class: 'where', onsubmit: event => {
-    event.preventDefault();
+  return h('form', {class: 'where', onsubmit: submitted(() => {
     const typed = input.input.value.trim().toUpperCase();
     if (typed) {
       go(address('restaurants', '', {postcode: typed}));
     }
-  }}, input, h('button', {type: 'submit', class: 'main'}, 'Show restaurants'));
+  })}, input, h('button', {type: 'submit', class: 'main'}, 'Show restaurants'));
 }
 
 /** A field that completes a postcode. */

@@ -2,7 +2,7 @@
 
 import {askFacts, lineList} from '../orders/basket-lines.js';
 import {basketCount, basketNow, basketPence, onBasket} from '../orders/basket.js';
-import {fill, h} from '../shared/dom.js';
+import {fill, h, setOrRemove} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -48,10 +48,6 @@ export function showBasket(root, restaurant, leaving) {
 function count(root, lines) {
   for (const button of root.querySelectorAll('[data-do=add]')) {
     const quantity = lines.reduce((sum, line) => sum + (line.itemId === button.dataset.on ? line.quantity : 0), 0);
-    if (quantity > 0) {
-      button.dataset.count = quantity;
-    } else {
-      delete button.dataset.count;
-    }
+    setOrRemove(button, 'data-count', quantity);
   }
 }

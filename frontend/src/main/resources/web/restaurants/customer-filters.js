@@ -1,7 +1,7 @@
 // The search of a menu, and its filters for diets and allergens. They hide dishes, and say how many and why.
 
 import {ALLERGENS, DIETS, needs} from '../shared/dish-facts.js';
-import {answerOf, fill, h} from '../shared/dom.js';
+import {answerOf, fill, h, setOrRemove} from '../shared/dom.js';
 import {plural, typed, word} from '../shared/format.js';
 import {finds, findsNearly, wordsOf} from '../shared/search-words.js';
 import {againstDish} from './customer-needs.js';
@@ -71,11 +71,7 @@ export class MenuFilters {
   tell(reasons, match) {
     const count = needs.diets.size + needs.avoided.size;
     const button = this.root.querySelector('#dish-filters');
-    if (count > 0) {
-      button.dataset.count = count;
-    } else {
-      delete button.dataset.count;
-    }
+    setOrRemove(button, 'data-count', count);
     const all = this.dishes.length;
     const clear = (label, id, undo) => h('button', {type: 'button', class: 'chip', id, onclick: () => {
       undo();

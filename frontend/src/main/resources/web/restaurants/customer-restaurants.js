@@ -2,7 +2,7 @@
 
 import {postcodeForm, rememberPostcode, suggested} from '../places/postcode.js';
 import {caller, get, put, remove, withQuery} from '../shared/api.js';
-import {field, h, notice, select} from '../shared/dom.js';
+import {button, field, h, notice, select, submitted} from '../shared/dom.js';
 import {distance, money, plural, rating, tidyPostcode, when, word} from '../shared/format.js';
 import {openingOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
@@ -99,16 +99,13 @@ function filters(asked) {
   search.dataset.icon = 'search';
   const sort = select('Sort by', SORTS, asked.sort, chosen => to({sort: chosen}), {id: 'sort'});
   sort.dataset.icon = 'filter';
-  return h('form', {class: 'finder', role: 'search', 'aria-label': 'Filter restaurants', onsubmit: event => {
-    event.preventDefault();
-    to({q: search.input.value.trim()});
-  }},
-  search, sort,
-  h('label', {class: 'chip', for: 'open-now'},
-    h('input', {id: 'open-now', type: 'checkbox', checked: asked.openNow === 'true',
-      onchange: event => to({openNow: event.target.checked ? 'true' : ''})}), 'Open now'),
-  cuisineChips(asked, cuisine => to({cuisine})),
-  h('button', {type: 'submit', class: 'unseen', tabindex: -1}, 'Search'));
+  return h('form', {class: 'finder', role: 'search', 'aria-label': 'Filter restaurants', onsubmit: submitted(() => to({q: search.input.value.trim()}))},
+    search, sort,
+    h('label', {class: 'chip', for: 'open-now'},
+      h('input', {id: 'open-now', type: 'checkbox', checked: asked.openNow === 'true',
+        onchange: event => to({openNow: event.target.checked ? 'true' : ''})}), 'Open now'),
+    cuisineChips(asked, cuisine => to({cuisine})),
+    h('button', {type: 'submit', class: 'unseen', tabindex: -1}, 'Search'));
 }
 
 function cuisineChips(asked, choose) {
@@ -206,12 +203,7 @@ export function heart(restaurant, favourites) {
     element.setAttribute('aria-label', `Favourite: ${restaurant.name}`);
     element.dataset.icon = isKept ? 'heart-full' : 'heart';
   };
-  const element = h('button', {type: 'button', class: 'heart round', onclick: async () => {
-    // Not disabled, because a disabled button loses the focus.
-    if (element.getAttribute('aria-busy') === 'true') {
-      return;
-    }
-    element.setAttribute('aria-busy', 'true');
+  const element = button(null, async () => {
     const path = `/v1/favourites/${encodeURIComponent(restaurant.id)}`;
     try {
       const kept = favourites.has(restaurant.id) ? await remove(path) : await put(path, {});
@@ -226,8 +218,7 @@ export function heart(restaurant, favourites) {
       element.title = problem.message;
       element.setAttribute('aria-label', `Favourite: ${restaurant.name}. ${problem.message}`);
     }
-    element.removeAttribute('aria-busy');
-  }});
+  }, {class: 'heart round'});
   show();
   return element;
 }

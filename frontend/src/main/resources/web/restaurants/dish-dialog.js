@@ -1,7 +1,7 @@
 // The dialog of a dish: its photo, what it contains, and its choices.
 
 import {added, allergensOf, aloneHint, askBy, facts} from '../shared/dish-facts.js';
-import {answerOf, h, notice} from '../shared/dom.js';
+import {answerOf, h, notice, submitted} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {picture, pictureUrl} from '../shared/picture.js';
 
@@ -24,8 +24,7 @@ export async function dishDialog(dish, {phone, photo, isSoldOut = false, against
     quantity.stepUp(by);
     sum();
   }});
-  const dialog = h('dialog', {class: photo ? 'sheet pictured' : 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: event => {
-    event.preventDefault();
+  const dialog = h('dialog', {class: photo ? 'sheet pictured' : 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: submitted(() => {
     const open = dish.options.find(option => chosen.get(option.id).size < option.min || chosen.get(option.id).size > option.max);
     if (open) {
       wrong.replaceChildren(notice('bad', h('p', {}, `${open.name}: ${rule(open)}.`)));
@@ -34,7 +33,7 @@ export async function dishDialog(dish, {phone, photo, isSoldOut = false, against
     }
     line = lineOf(dish, chosen, Number(quantity.value));
     dialog.close();
-  }},
+  })},
   h('button', {type: 'button', class: 'quiet round shut', 'data-icon': 'close', 'aria-label': 'Cancel', onclick: () => dialog.close()}),
   photo && largePhoto(photo),
   h('h2', {id}, dish.name), dish.description && h('p', {}, dish.description), h('p', {}, facts(dish.diet, allergensOf(dish), askBy(phone))),

@@ -1,7 +1,7 @@
 // Parts of the forms with which owners run their restaurant.
 
 import {newKey} from '../shared/api.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, fill, h, notice, submitted} from '../shared/dom.js';
 
 /**
  * A form that saves something. A second click is ignored, and after a missing answer the same content is sent with
@@ -15,8 +15,7 @@ export function saving({id, label, read, save, fields = () => ({})}, ...content)
   const said = h('div', {id: `${id}-said`, 'aria-live': 'polite'});
   const press = h('button', {type: 'submit', class: 'main', id: `save-${id}`}, label);
   let open = null;
-  return h('form', {class: 'panel editor', id, onsubmit: async event => {
-    event.preventDefault();
+  return h('form', {class: 'panel editor', id, onsubmit: submitted(async () => {
     Object.values(fields()).forEach(each => each.say(''));
     const wanted = press.getAttribute('aria-busy') === 'true' ? null : read();
     if (wanted === null) {
@@ -32,13 +31,13 @@ export function saving({id, label, read, save, fields = () => ({})}, ...content)
     } catch (problem) {
       open = problem.isOpen || problem.retryable ? open : null;
       const wrong = fields()[problem.document?.pointer];
-      fill(said, !wrong && notice('bad', h('p', {}, problem.message)));
+      fill(said, !wrong && complaint(problem));
       wrong?.say(problem.message);
       wrong?.input.focus();
     } finally {
       press.removeAttribute('aria-busy');
     }
-  }}, ...content, said, h('p', {class: 'actions'}, press));
+  })}, ...content, said, h('p', {class: 'actions'}, press));
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import {affected} from '../orders/kitchen-affected.js';
 import {get, put} from '../shared/api.js';
-import {button, field, fill, h, notice} from '../shared/dom.js';
+import {button, field, fill, h, trying} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {hoursLine} from './hours-line.js';
 import {saving} from './kitchen-form.js';
@@ -47,15 +47,11 @@ function pausing(path, first) {
     state.textContent = isPaused ? `Paused until ${when(pause.until)}.` : 'Not paused: you get orders while you are open.';
     resume.disabled = !isPaused;
   };
-  const set = async until => {
-    try {
-      const now = await put(path, {until});
-      show(now);
-      fill(said, affected(now));
-    } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.message)));
-    }
-  };
+  const set = until => trying(said, async () => {
+    const now = await put(path, {until});
+    show(now);
+    fill(said, affected(now));
+  });
   const later = hours => new Date(Date.now() + hours * HOUR_MILLIS).toISOString();
   const resume = button('Take orders again', () => set(null), {class: 'main', id: 'resume'});
   show(first);

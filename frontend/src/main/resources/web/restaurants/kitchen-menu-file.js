@@ -2,7 +2,7 @@
 
 import {ask, get, post, withQuery} from '../shared/api.js';
 import {facts} from '../shared/dish-facts.js';
-import {button, field, fill, h, notice, saveAs, select} from '../shared/dom.js';
+import {button, complaint, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {address, progress} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -60,7 +60,7 @@ class Reading {
         (use, column) => this.chooseColumn(seen.reading.sheet, use, column));
       shown = seen.refused ? [this.refused(seen.refused), how] : [how, this.understood(seen)];
     } catch (problem) {
-      shown = problem.document?.reason ? this.refused(problem.document.reason) : notice('bad', h('p', {}, problem.message));
+      shown = problem.document?.reason ? this.refused(problem.document.reason) : complaint(problem);
     }
     if (turn === this.turn) {
       fill(this.found, shown);
@@ -133,15 +133,11 @@ class Reading {
 
 function asFile(path, id) {
   const said = h('div', {'aria-live': 'assertive'});
-  const save = (format, label) => button(label, async () => {
-    try {
-      const file = await get(withQuery(path, {format}), {wantsFile: true});
-      saveAs(file, `menu-${id}.${format}`);
-      fill(said);
-    } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.message)));
-    }
-  }, {id: `save-${format}`});
+  const save = (format, label) => button(label, () => trying(said, async () => {
+    const file = await get(withQuery(path, {format}), {wantsFile: true});
+    saveAs(file, `menu-${id}.${format}`);
+    fill(said);
+  }), {id: `save-${format}`});
   return h('section', {class: 'panel', 'aria-labelledby': 'as-file'}, h('h2', {id: 'as-file'}, 'Save as file'),
     h('p', {class: 'soft'}, 'To change many dishes at once: save the menu, edit it, and read it again.'), said,
     h('p', {class: 'actions'}, save('csv', 'Save as CSV'), save('xlsx', 'Save for Excel')));

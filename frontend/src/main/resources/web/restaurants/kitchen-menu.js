@@ -5,7 +5,7 @@ import {picturesOf} from '../photos/dish-photos.js';
 import {penceIn, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
-import {button, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {momentOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
@@ -47,7 +47,7 @@ async function report(said, work, done) {
     fill(said, notice('good', h('p', {}, done)));
     return true;
   } catch (problem) {
-    fill(said, notice('bad', h('p', {}, problem.message)));
+    fill(said, complaint(problem));
     return false;
   }
 }
@@ -101,15 +101,7 @@ const number = (label, attributes) =>
 
 function form(input, label, of, work) {
   const press = h('button', {type: 'submit', class: 'quiet'}, label, h('span', {class: 'unseen'}, ` ${of}`));
-  return h('form', {onsubmit: async event => {
-    event.preventDefault();
-    if (press.getAttribute('aria-busy') === 'true') {
-      return;
-    }
-    press.setAttribute('aria-busy', 'true');
-    await work();
-    press.removeAttribute('aria-busy');
-  }}, input, press);
+  return h('form', {onsubmit: submitted(() => unlessBusy(press, work))}, input, press);
 }
 
 /** A switch with a text for on and off. */

@@ -2,7 +2,7 @@
 
 import {affected} from '../orders/kitchen-affected.js';
 import {account, get, post, put} from '../shared/api.js';
-import {field, fill, h, notice} from '../shared/dom.js';
+import {complaint, field, fill, h, notice} from '../shared/dom.js';
 import {word} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {saving, tick} from './kitchen-form.js';
@@ -162,7 +162,7 @@ function offTheLists(path, isListedFirst) {
       fill(told, affected(now));
     } catch (problem) {
       show(isOff);
-      fill(told, notice('bad', h('p', {}, problem.message)));
+      fill(told, complaint(problem));
     }
   }});
   show(isListedFirst);

@@ -1,7 +1,7 @@
 // Who works at a restaurant: the owner invites people, changes their jobs, and removes them.
 
 import {get, post, put, remove} from '../shared/api.js';
-import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, field, fill, h, notice} from '../shared/dom.js';
 import {typed, word} from '../shared/format.js';
 import {linkBox} from '../shared/link-box.js';
 import {address} from '../shared/router.js';
@@ -38,7 +38,7 @@ function peopleList(first, pathOf, ask) {
       fill(said, done && notice('good', h('p', {}, done)));
     } catch (problem) {
       show(now);
-      fill(said, notice('bad', h('p', {}, problem.message)));
+      fill(said, complaint(problem));
     }
     // The row that had the focus is replaced.
     done && said.focus();

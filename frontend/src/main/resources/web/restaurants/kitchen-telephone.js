@@ -8,7 +8,7 @@ import {callerForm} from '../orders/kitchen-caller.js';
 import {printOrder} from '../orders/kitchen-print.js';
 import {ask, get, newKey, post} from '../shared/api.js';
 import {speakToTheKitchen} from '../shared/dish-facts.js';
-import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {clock, money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
@@ -92,7 +92,7 @@ function order(restaurant, leaving, redraw) {
       }
     } catch (problem) {
       if (mine === turn) {
-        fill(price, notice('bad', h('p', {}, problem.message)));
+        fill(price, complaint(problem));
       }
     }
   };
@@ -101,8 +101,7 @@ function order(restaurant, leaving, redraw) {
     fill(lines, h('h2', {tabindex: -1}, 'Dishes'), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, 'None yet.'));
     quote();
   };
-  const place = async event => {
-    event.preventDefault();
+  const place = async () => {
     if (read('caller-sent')) {
       // Another tab has sent it.
       redraw();
@@ -133,7 +132,7 @@ function order(restaurant, leaving, redraw) {
     h('p', {class: 'actions'}, press, button('Start again', clear, {class: 'quiet'})));
   onBasket(show, leaving);
   show();
-  return h('form', {onsubmit: place}, all);
+  return h('form', {onsubmit: submitted(place)}, all);
 }
 
 function shownPrice(restaurantId, {quote, waived}) {

@@ -1,7 +1,7 @@
 // The reviews of a restaurant, and the form to write one.
 
 import {get, put, withQuery} from '../shared/api.js';
-import {field, fill, h, notice} from '../shared/dom.js';
+import {field, fill, h, notice, submitted, trying} from '../shared/dom.js';
 import {clock, plural, typed, when} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 
@@ -11,17 +11,14 @@ export function reviewForm(path) {
     h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'stars', value: String(value), required: true}), `${value} ★`)));
   const text = field('Comment (optional)', {tag: 'textarea', id: 'review-text', rows: 2});
   const said = h('div', {'aria-live': 'polite', id: 'review-said'});
-  const form = h('form', {class: 'panel', onsubmit: async event => {
-    event.preventDefault();
+  const form = h('form', {class: 'panel', onsubmit: submitted(async () => {
     const words = text.input.value.trim();
     const chosen = Number(new FormData(form).get('stars'));
-    try {
+    await trying(said, async () => {
       await put(`${path}/review`, {stars: chosen, ...(words && {text: words})});
       fill(said, notice('good', h('p', {}, 'Thank you. Your review is published. To change it, send it again.')));
-    } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.message)));
-    }
-  }},
+    });
+  })},
   h('h2', {}, 'How was it?'),
   h('fieldset', {}, h('legend', {}, 'Stars'), stars), text, said,
   h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'review'}, 'Send review')));

@@ -34,6 +34,9 @@ function flat(children) {
 /** People's words with commas between them. Each keeps its own direction: an Arabic name must not move the house number. */
 export const parts = (...texts) => texts.filter(Boolean).map((text, index) => [index > 0 && ', ', h('bdi', {}, text)]);
 
+/** Sets an attribute, or removes it if there is no value. Zero is none. */
+export const setOrRemove = (element, name, value) => value ? element.setAttribute(name, value) : element.removeAttribute(name);
+
 /** Replaces everything in an element. */
 export function fill(element, ...children) {
   element.replaceChildren(...flat(children));
@@ -43,19 +46,28 @@ export function fill(element, ...children) {
 /** A button that ignores clicks while its work is running. */
 export function button(label, work, attributes = {}) {
   const element = h('button', {type: 'button', ...attributes}, label);
-  element.addEventListener('click', async event => {
-    if (element.getAttribute('aria-busy') === 'true') {
-      return;
-    }
-    element.setAttribute('aria-busy', 'true');
-    try {
-      await work(event);
-    } finally {
-      element.removeAttribute('aria-busy');
-    }
-  });
+  element.addEventListener('click', event => unlessBusy(element, () => work(event)));
   return element;
 }
+
+/** Marks the element while the work runs, and does nothing if it is marked. A disabled button would lose the focus. */
+export async function unlessBusy(element, work) {
+  if (element.getAttribute('aria-busy') === 'true') {
+    return;
+  }
+  element.setAttribute('aria-busy', 'true');
+  try {
+    await work();
+  } finally {
+    element.removeAttribute('aria-busy');
+  }
+}
+
+/** A form's listener, which does the work instead of loading another page. */
+export const submitted = work => event => {
+  event.preventDefault();
+  work();
+};
 
 let fields = 0;
 
@@ -73,11 +85,7 @@ export function field(label, attributes = {}, hint = '') {
   element.say = text => {
     wrong.textContent = text ?? '';
     wrong.hidden = !text;
-    if (text) {
-      input.setAttribute('aria-invalid', 'true');
-    } else {
-      input.removeAttribute('aria-invalid');
-    }
+    setOrRemove(input, 'aria-invalid', text && 'true');
   };
   return element;
 }
@@ -124,4 +132,15 @@ export function saveAs(file, name) {
 /** A message that screen readers read aloud; kind is info, good, warn or bad. */
 export function notice(kind, ...children) {
   return h('div', {class: `notice ${kind}`, role: kind === 'bad' ? 'alert' : 'status'}, ...children);
+}
+
+export const complaint = problem => notice('bad', h('p', {}, problem.message));
+
+/** Does the work. If that fails, the element says why. */
+export async function trying(said, work) {
+  try {
+    await work();
+  } catch (problem) {
+    fill(said, complaint(problem));
+  }
 }

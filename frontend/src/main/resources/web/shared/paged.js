@@ -1,6 +1,6 @@
 // A list that the API gives in pages.
 
-import {button, fill, h, notice} from './dom.js';
+import {button, fill, h, trying} from './dom.js';
 
 /**
  * @param first the first page: {items, nextCursor}
@@ -19,16 +19,12 @@ export function paged(first, next, row, none) {
       : list.childElementCount === 0 && h('p', {class: 'none'}, none));
     return rows;
   };
-  const more = async cursor => {
-    try {
-      const [added] = show(await next(cursor));
-      // The button that had the focus is gone.
-      added?.setAttribute('tabindex', '-1');
-      added?.focus();
-    } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.message)));
-    }
-  };
+  const more = cursor => trying(said, async () => {
+    const [added] = show(await next(cursor));
+    // The button that had the focus is gone.
+    added?.setAttribute('tabindex', '-1');
+    added?.focus();
+  });
   show(first);
   return [list, foot];
 }

@@ -102,6 +102,11 @@ export function start(main, views, title, served = null) {
       window.scrollTo(0, 0);
     }
   };
+  // Following the link would change the fragment, and so the view.
+  document.querySelector('.skip')?.addEventListener('click', event => {
+    event.preventDefault();
+    main.focus();
+  });
   // Between two paths, only some browsers say that the fragment has changed.
   window.addEventListener('popstate', () => new URL(shownUrl).pathname !== location.pathname && window.dispatchEvent(new HashChangeEvent('hashchange')));
   window.addEventListener('hashchange', event => (event.isTrusted && isRepeat(event)) || show());

@@ -1,6 +1,6 @@
 // What a view shows while it has nothing else: empty, loading or failed.
 
-import {h, notice} from './dom.js';
+import {complaint, h} from './dom.js';
 
 /** An icon of grapevine.css on its own. Screen readers skip it. */
 export const icon = name => h('span', {'data-icon': name, 'aria-hidden': 'true'});
@@ -17,5 +17,5 @@ export const loading = (text = 'Loading …') =>
 /** Says what went wrong, and offers to try again. `title` makes it a whole view; `other` is another way on. */
 export const failed = (problem, again, title = '', other = null) =>
   h('div', {class: 'blank failed'}, icon(problem.status === 404 ? 'search' : 'alert'), title && h('h1', {}, title),
-    notice('bad', h('p', {}, problem.message)),
+    complaint(problem),
     h('p', {class: 'actions'}, again && h('button', {type: 'button', class: 'main', onclick: () => again()}, 'Try again'), other));

@@ -4,7 +4,7 @@ import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
 import {refundsInBrief} from '../payments/refunds.js';
 import {get, withQuery} from '../shared/api.js';
-import {button, field, fill, h, notice, saveAs} from '../shared/dom.js';
+import {button, field, fill, h, notice, saveAs, submitted, trying} from '../shared/dom.js';
 import {dishName, ERASED, money, plural, statusText, when} from '../shared/format.js';
 import {today} from '../shared/opening.js';
 import {may} from '../shared/rights.js';
@@ -27,20 +27,17 @@ function finding(path, leaving, changed) {
   const more = h('p');
   const look = async cursor => {
     fill(more, progress('Searching …'));
-    try {
+    await trying(more, async () => {
       const page = await get(withQuery(`${path}/orders/search`, {q: words.input.value.trim(), cursor}), {signal: leaving});
       found.append(...page.items.map(order => row(order, changed)));
       fill(more, found.childElementCount === 0 && 'Nothing found. ',
         page.nextCursor && button('Search older orders', () => look(page.nextCursor), {id: 'older'}));
-    } catch (problem) {
-      fill(more, notice('bad', h('p', {}, problem.message)));
-    }
+    });
   };
-  return h('form', {class: 'panel', onsubmit: event => {
-    event.preventDefault();
+  return h('form', {class: 'panel', onsubmit: submitted(() => {
     fill(found);
     look('');
-  }}, h('h2', {}, 'Find an order'), words, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Find')), found, more);
+  })}, h('h2', {}, 'Find an order'), words, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Find')), found, more);
 }
 
 function row(first, changed) {
@@ -75,33 +72,25 @@ function takings(path, leaving) {
   const range = () => ({from: from.input.value, to: to.input.value});
   const look = async () => {
     fill(sums, progress('Adding up …'));
-    try {
+    await trying(sums, async () => {
       await inParts(path, range(), leaving, until => fill(sums, progress(`Adding up … ${until}`)));
       fill(sums, table(await get(withQuery(`${path}/takings`, range()), {signal: leaving})));
-    } catch (problem) {
-      fill(sums, notice('bad', h('p', {}, problem.message)));
-    }
+    });
   };
   const choose = (label, start) => button(label, () => {
     from.input.value = start;
     to.input.value = now;
     return look();
   }, {class: 'quiet'});
-  const download = async () => {
-    try {
-      const file = await get(withQuery(`${path}/orders/export`, range()), {wantsFile: true, signal: leaving});
-      saveAs(file, `orders-${from.input.value}.csv`);
-    } catch (problem) {
-      fill(sums, notice('bad', h('p', {}, problem.message)));
-    }
-  };
+  const download = () => trying(sums, async () => {
+    const file = await get(withQuery(`${path}/orders/export`, range()), {wantsFile: true, signal: leaving});
+    saveAs(file, `orders-${from.input.value}.csv`);
+  });
   look();
-  const form = h('form', {class: 'panel', onsubmit: event => {
-    event.preventDefault();
-    look();
-  }}, h('h2', {}, 'Takings'), h('p', {class: 'soft small'}, 'A day ends at 04:00 in London.'), h('div', {class: 'pair'}, from, to),
-  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Show'), choose('Today', now), choose('This month', `${now.slice(0, 8)}01`),
-    choose('This year', `${now.slice(0, 5)}01-01`), button('Download the orders (CSV)', download, {id: 'download'})), sums);
+  const form = h('form', {class: 'panel', onsubmit: submitted(look)},
+    h('h2', {}, 'Takings'), h('p', {class: 'soft small'}, 'A day ends at 04:00 in London.'), h('div', {class: 'pair'}, from, to),
+    h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Show'), choose('Today', now), choose('This month', `${now.slice(0, 8)}01`),
+      choose('This year', `${now.slice(0, 5)}01-01`), button('Download the orders (CSV)', download, {id: 'download'})), sums);
   return Object.assign(form, {look});
 }
 

@@ -3,7 +3,7 @@
 import {saving} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, remove, withQuery} from '../shared/api.js';
-import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, field, fill, h, submitted, trying} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 
@@ -19,7 +19,7 @@ export async function vouchersPanel(path, leaving) {
     const page = cursor => get(withQuery(path, {code, cursor}), {signal: leaving});
     fill(list, paged(await page(), page, voucher => row(voucher, path === ALL), code ? 'No voucher has this code.' : 'None yet.'));
   };
-  const showAgain = code => show(code).catch(problem => fill(list, notice('bad', h('p', {}, problem.message))));
+  const showAgain = code => show(code).catch(problem => fill(list, complaint(problem)));
   await show();
   return [form(path, showAgain), h('h2', {}, 'Vouchers so far'), path === ALL && byCode(showAgain), list];
 }
@@ -56,10 +56,8 @@ function form(path, made) {
 function byCode(show) {
   const code = field('Find by code', {id: 'voucher-find', type: 'search', maxlength: 40, autocomplete: 'off'},
     'Vouchers from release 0.2.0 or earlier still work, but are not in the list. Find them by their code.');
-  return h('form', {class: 'panel editor', onsubmit: event => {
-    event.preventDefault();
-    show(code.input.value.trim());
-  }}, code, h('button', {type: 'submit'}, 'Find'));
+  return h('form', {class: 'panel editor', onsubmit: submitted(() => show(code.input.value.trim()))},
+    code, h('button', {type: 'submit'}, 'Find'));
 }
 
 function row(first, saysWhere) {
@@ -68,12 +66,10 @@ function row(first, saysWhere) {
   const place = saysWhere && where(first.restaurantId);
   const end = async () => {
     if (await confirmed(`End ${first.code}?`, 'No new order can use it, and the code cannot be used again. Orders that have it keep it.', 'End it', 'Keep it')) {
-      try {
+      await trying(said, async () => {
         show(await remove(`${ALL}/${first.code}`));
         element.focus();
-      } catch (problem) {
-        fill(said, notice('bad', h('p', {}, problem.message)));
-      }
+      });
     }
   };
   const show = ({code, discountPence, used, limit, limitPerCustomer, ended}) => fill(element,

@@ -2,7 +2,7 @@
 
 import {saving, tick} from '../restaurants/kitchen-form.js';
 import {get, post, put, remove, withQuery} from '../shared/api.js';
-import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, confirmed, field, fill, h, trying} from '../shared/dom.js';
 import {copying} from '../shared/link-box.js';
 import {deliveries} from './deliveries.js';
 
@@ -68,11 +68,7 @@ function card(first, ask, removed, leaving) {
   const said = h('div');
   const action = (label, name, work) => button(label, async () => {
     fill(said);
-    try {
-      await work();
-    } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.message)));
-    }
+    await trying(said, work);
   }, {class: 'quiet', 'data-do': name});
   const ownIn = ({items}) => items.find(each => each.id === first.id) ?? first;
   // A try can switch the webhook off.

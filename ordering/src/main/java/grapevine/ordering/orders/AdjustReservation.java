@@ -6,12 +6,10 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.Rfc3339;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import java.util.Collections;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,10 +51,10 @@ public record AdjustReservation(
 
   @Override
   public Order.Event event() {
-    return new Order.Event(
+    return Order.Event.of(
         target().publicName(),
-        Rfc3339.ofMillis(atMillis),
-        Actor.SYSTEM.name().toLowerCase(Locale.ROOT),
+        atMillis,
+        Actor.SYSTEM,
         "It had already ended, and its dishes, voucher or time have gone to another order.");
   }
 

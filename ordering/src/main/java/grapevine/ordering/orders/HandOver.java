@@ -2,8 +2,6 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Rfc3339;
-import java.util.Locale;
 
 /**
  * The restaurant gives a delivery to one of its own people, or takes it back. It is a causal
@@ -22,9 +20,6 @@ public record HandOver(String orderId, String driver, Actor by, long atMillis)
 
   @Override
   public Order.Event event() {
-    return new Order.Event(
-        driver == null ? "TAKEN_BACK" : "HANDED_OVER",
-        Rfc3339.ofMillis(atMillis),
-        by.name().toLowerCase(Locale.ROOT));
+    return Order.Event.of(driver == null ? "TAKEN_BACK" : "HANDED_OVER", atMillis, by, null);
   }
 }

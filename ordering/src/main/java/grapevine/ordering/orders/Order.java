@@ -16,6 +16,7 @@ import grapevine.ordering.restaurants.Drivers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -96,6 +97,11 @@ public record Order(
     /** An event without a reason. */
     public Event(String status, String at, String by) {
       this(status, at, by, null);
+    }
+
+    static Event of(String status, long atMillis, Actor by, String reason) {
+      return new Event(
+          status, Rfc3339.ofMillis(atMillis), by.name().toLowerCase(Locale.ROOT), reason);
     }
   }
 

@@ -3,8 +3,6 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Rfc3339;
-import java.util.Locale;
 
 /**
  * A change of an order, such as accept or cancel. The front end has checked that it is allowed.
@@ -71,10 +69,7 @@ public record OrderCommand(
 
   @Override
   public Order.Event event() {
-    return new Order.Event(
-        kind == OrderCommandKind.DELAY ? "DELAYED" : target().publicName(),
-        Rfc3339.ofMillis(atMillis),
-        by.name().toLowerCase(Locale.ROOT),
-        reason);
+    return Order.Event.of(
+        kind == OrderCommandKind.DELAY ? "DELAYED" : target().publicName(), atMillis, by, reason);
   }
 }

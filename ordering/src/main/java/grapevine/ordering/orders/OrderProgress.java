@@ -17,6 +17,7 @@ import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
+import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -140,6 +141,13 @@ public record OrderProgress(
         facts.map(order -> Announcing.of(order, start)).orElse(Announcing.NOTHING),
         row.contentHash(),
         row.body().length());
+  }
+
+  /** The records of its rows, as a timestamp. */
+  public VectorTimestamp records() {
+    return dots().stream()
+        .map(OrderReader::upTo)
+        .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
   }
 
   public OrderStatus status() {

@@ -51,11 +51,8 @@ public record OrderReader(CommittedState committed, Safety safety) {
       return progress.dots();
     }
 
-    /** The records of its rows, as a timestamp. */
     public VectorTimestamp records() {
-      return dots().stream()
-          .map(OrderReader::upTo)
-          .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+      return progress.records();
     }
 
     /**

@@ -5,10 +5,8 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
-import java.util.Locale;
 
 /**
  * Forced: an owner or an operator gives money back. If there is enough left, this becomes an event
@@ -50,7 +48,6 @@ public record RefundOrder(
 
   @Override
   public Order.Event event() {
-    return new Order.Event(
-        EVENT, Rfc3339.ofMillis(atMillis), by.name().toLowerCase(Locale.ROOT), reason);
+    return Order.Event.of(EVENT, atMillis, by, reason);
   }
 }

@@ -3,9 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Rfc3339;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The kitchen takes dishes off an order because they have run out. If there are several, the
@@ -50,10 +48,7 @@ public record ShortenOrder(
 
   @Override
   public Order.Event event() {
-    return new Order.Event(
-        "SHORTENED",
-        Rfc3339.ofMillis(atMillis),
-        (byOperator == null ? Actor.RESTAURANT : Actor.OPERATOR).name().toLowerCase(Locale.ROOT),
-        reason);
+    return Order.Event.of(
+        "SHORTENED", atMillis, byOperator == null ? Actor.RESTAURANT : Actor.OPERATOR, reason);
   }
 }

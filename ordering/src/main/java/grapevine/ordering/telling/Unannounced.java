@@ -5,7 +5,6 @@ import grapevine.ordering.Erased;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.orders.OrderProgress;
-import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Cause;
@@ -16,7 +15,6 @@ import grapevine.ordering.webhooks.Announce;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;
-import grapevine.protocol.CallId;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,30 +35,32 @@ public final class Unannounced implements Cause {
   @Override
   public Optional<Step> find(Listing entry, Cursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    Read read = read(entry.order(), state).orElse(null);
-    if (read == null) {
+    OrderProgress progress = state.order(entry.order()).orElse(null);
+    if (progress == null) {
       return Optional.empty();
     }
-    int announced = read.progress.announcing().announced().marks().size();
+    PlaceOrder order = progress.placed().facts();
+    VectorTimestamp records = records(progress, state);
+    int announced = progress.announcing().announced().marks().size();
     // A cursor that another member has overtaken can no longer be saved.
     Optional<SaveCursor> cursor =
         Optional.ofNullable((SaveCursor) unsaved).filter(it -> it.announcedBefore() == announced);
     List<Long> sent = cursor.map(SaveCursor::marks).orElse(List.of());
-    List<Webhook> webhooks = WebhookFacts.in(state).reaching(read.order.restaurantId());
+    List<Webhook> webhooks = WebhookFacts.in(state).reaching(order.restaurantId());
     List<WebhookEvent> news =
-        read.progress.news().stream()
+        progress.news().stream()
             .filter(event -> !sent.contains(event.mark()))
             .limit(Math.min(EVENTS_MAX, DELIVERIES_MAX / Math.max(1, webhooks.size())))
             .toList();
     if (news.isEmpty()) {
       return Optional.empty();
     }
-    Announce announce = new Announce(entry.orderId(), read.order.restaurantId(), news, nowMillis);
+    Announce announce = new Announce(entry.orderId(), order.restaurantId(), news, nowMillis);
     Optional<Tell> tell =
-        new Recipients(ContactReader.of(state), read.order)
-            .tell(announce, read.progress, cursor.map(SaveCursor::told).orElse(null));
+        new Recipients(ContactReader.of(state), order)
+            .tell(announce, progress, cursor.map(SaveCursor::told).orElse(null));
     if (state.level() < FeatureLevel.SEVENTH) {
-      return Optional.of(new Step(tell.isPresent() ? tell.get() : announce, read.records));
+      return Optional.of(new Step(tell.isPresent() ? tell.get() : announce, records));
     }
     List<Action> wanted = new ArrayList<>();
     announce
@@ -73,27 +73,11 @@ public final class Unannounced implements Cause {
     SaveCursor next =
         new SaveCursor(
             announce, announced, erased, tell.map(Tell::status).orElse(null), wanted, List.of());
-    return Optional.of(new Step(cursor.map(it -> it.plus(next)).orElse(next), read.records));
-  }
-
-  /**
-   * @param records covers those of the order and its events
-   */
-  private record Read(PlaceOrder order, OrderProgress progress, VectorTimestamp records) {}
-
-  private static Optional<Read> read(CallId order, CommittedState state)
-      throws CommittedState.Outdated {
-    return state
-        .order(order)
-        .map(progress -> new Read(progress.placed().facts(), progress, records(progress, state)));
+    return Optional.of(new Step(cursor.map(it -> it.plus(next)).orElse(next), records));
   }
 
   /** The order's state does not name the record of a late start, but the whole state covers it. */
   private static VectorTimestamp records(OrderProgress progress, CommittedState state) {
-    return progress.announcing().start() != null
-        ? state.timestamps().value()
-        : progress.dots().stream()
-            .map(OrderReader::upTo)
-            .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+    return progress.announcing().start() != null ? state.timestamps().value() : progress.records();
   }
 }

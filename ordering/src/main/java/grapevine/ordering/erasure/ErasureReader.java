@@ -1,6 +1,5 @@
 package grapevine.ordering.erasure;
 
-import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.Subjects;
@@ -104,7 +103,7 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
         state().newest(RowIndex.AUDIENCE, all, OperationKind.FACT, after, list.limit() + 1);
     List<FoundErasure> items = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {
-      Erasure erasure = Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class);
+      Erasure erasure = Fact.read(row, Erasure.class);
       items.add(found(erasure, list.atMillis()));
     }
     String next =

@@ -1,6 +1,5 @@
 package grapevine.ordering.erasure;
 
-import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Subjects;
@@ -136,7 +135,7 @@ public final class Forgotten {
             state.newest(
                 RowIndex.AUDIENCE, Subjects.of(Erasure.ALL), OperationKind.FACT, place, PAGE);
         for (OperationRow row : page) {
-          Erasure erasure = Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class);
+          Erasure erasure = Fact.read(row, Erasure.class);
           Scope scope = erasure.scope();
           boolean isOld = scope.beforeMillis() != null && dueAtMillis < scope.beforeMillis();
           if ((isOld || scope.orderIds().contains(orderId)) && hasMissed(erasure.id())) {

@@ -1,6 +1,5 @@
 package grapevine.ordering.mail;
 
-import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Role;
@@ -109,7 +108,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         .stream()
         // Another audience can have the same fingerprint.
         .filter(row -> Fact.keyIn(row).startsWith(Action.key("")))
-        .map(row -> Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Action.class))
+        .map(row -> Fact.read(row, Action.class))
         .filter(action -> action.task().kind() == Task.Kind.MAIL)
         .sorted(Comparator.comparingLong(Action::wantedAtMillis).reversed())
         .toList();

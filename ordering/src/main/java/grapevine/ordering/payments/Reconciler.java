@@ -1,6 +1,5 @@
 package grapevine.ordering.payments;
 
-import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.Subjects;
@@ -203,11 +202,7 @@ public record Reconciler(PaymentProvider provider) implements Performer {
               state ->
                   state.newest(RowIndex.AUDIENCE, audience, OperationKind.FACT, after, BOOKS_MAX))
           .stream()
-          .map(
-              row ->
-                  new Row(
-                      ListCursor.at(row),
-                      Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Payment.class)))
+          .map(row -> new Row(ListCursor.at(row), Fact.read(row, Payment.class)))
           .toList();
     }
 

@@ -136,7 +136,7 @@ public final class CommittedState {
   /** The {@link ListedFact} that stands in a list of this state. */
   public <T extends ListedFact> T fact(Listing entry, Class<T> type) throws Outdated {
     OperationRow row = operation(entry.place().callId()).orElseThrow();
-    return Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), type);
+    return Fact.read(row, type);
   }
 
   /** The operation of this call id, if it is there, and the events indexed under it. */

@@ -89,6 +89,11 @@ public record Fact(String op, String key, JsonNode value) {
         : Json.read(quoted, String.class);
   }
 
+  /** The value in the row of a fact, whatever its key. */
+  public static <T> T read(OperationRow row, Class<T> type) {
+    return Json.readOwn(valueIn(row, keyIn(row)), type);
+  }
+
   /** The value in the row that was found under the key's call id. */
   public static byte[] valueIn(OperationRow row, String key) {
     if (row.indexEntry().kind() != OperationKind.FACT || !keyIn(row).equals(key)) {

@@ -1,6 +1,5 @@
 package grapevine.ordering.webhooks;
 
-import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.outbox.Action;
@@ -65,8 +64,8 @@ public record WebhookReader(CommittedState committed) {
   private static List<Action> deliveriesIn(OperationRow row, String webhookId) {
     List<Action> all =
         isDelivered(row)
-            ? valueIn(row, Delivered.class).actions()
-            : List.of(valueIn(row, Action.class));
+            ? Fact.read(row, Delivered.class).actions()
+            : List.of(Fact.read(row, Action.class));
     // Two webhooks can have the same fingerprint.
     return all.stream()
         .filter(action -> action.task().receiver().equals(webhookId))
@@ -76,9 +75,5 @@ public record WebhookReader(CommittedState committed) {
 
   private static boolean isDelivered(OperationRow row) {
     return Delivered.isKey(Fact.keyIn(row));
-  }
-
-  private static <T> T valueIn(OperationRow row, Class<T> type) {
-    return Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), type);
   }
 }

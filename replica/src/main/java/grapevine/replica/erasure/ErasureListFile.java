@@ -1,6 +1,5 @@
 package grapevine.replica.erasure;
 
-import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.database.DurableFiles;
 import grapevine.ordering.Subjects;
@@ -97,7 +96,7 @@ public final class ErasureListFile {
         if (row.indexEntry().atMillis() <= seenForced) {
           return changed;
         }
-        Erasure erasure = Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class);
+        Erasure erasure = Fact.read(row, Erasure.class);
         ErasureList.Entry.of(erasure, state).ifPresent(changed::add);
         after = ListCursor.at(row);
       }

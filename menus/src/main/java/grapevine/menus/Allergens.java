@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +60,11 @@ final class Allergens {
       findings.unreadAllergens(where, Texts.plain(text), whyUnread(text), row);
     }
     return allergens;
+  }
+
+  /** Of the field that a dish or a choice has in JSON. */
+  static List<String> read(JsonNode list, Findings findings, String owner) {
+    return read(Fields.joined(list), findings, "Allergens of " + owner, null);
   }
 
   /** Of a list that {@link #read} does not understand. */

@@ -61,11 +61,7 @@ final class GloriaFood {
         Diets.read(
             Fields.joined(item.path("tags")), Map.of(), findings, "Tags of " + dish.name, null);
     dish.allergens =
-        Allergens.read(
-            Fields.joined(item.path("extras").path("menu_item_allergens_values")),
-            findings,
-            "Allergens of " + dish.name,
-            null);
+        Allergens.read(item.path("extras").path("menu_item_allergens_values"), findings, dish.name);
     Amount price = Fields.amount(item.path("price"));
     List<JsonNode> sizes = Fields.list(item.path("sizes"));
     for (JsonNode size : sizes) {

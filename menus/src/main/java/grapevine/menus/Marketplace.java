@@ -108,12 +108,7 @@ final class Marketplace {
             findings,
             "Diet of " + dish.name,
             null);
-    dish.allergens =
-        Allergens.read(
-            Fields.joined(either(item, "allergies", "allergens")),
-            findings,
-            "Allergens of " + dish.name,
-            null);
+    dish.allergens = Allergens.read(either(item, "allergies", "allergens"), findings, dish.name);
     dish.addSize(null, null, Fields.amount(item.path("price_info").path("price")));
     dish.options = options(item);
     return dish;

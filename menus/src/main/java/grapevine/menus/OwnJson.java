@@ -98,7 +98,6 @@ final class OwnJson {
     JsonNode list = owner.path("allergens");
     return list.isArray() && list.isEmpty()
         ? List.of()
-        : Allergens.read(
-            Fields.joined(list), findings, "Allergens of " + text(owner, "name"), null);
+        : Allergens.read(list, findings, text(owner, "name"));
   }
 }

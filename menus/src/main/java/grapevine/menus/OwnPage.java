@@ -97,8 +97,7 @@ public final class OwnPage {
   private static List<String> allergens(JsonNode item, String name, Findings findings) {
     for (JsonNode property : item.path("additionalProperty")) {
       if (property.path("name").asText().equals(ALLERGENS)) {
-        return Allergens.read(
-            Fields.joined(property.path("value")), findings, "Allergens of " + name, null);
+        return Allergens.read(property.path("value"), findings, name);
       }
     }
     return null;

@@ -137,9 +137,7 @@ final class SchemaOrg {
     dish.section = section;
     dish.description = Fields.text(item, "description");
     dish.diet = diet(item.path("suitableForDiet"), dish.name, findings);
-    dish.allergens =
-        Allergens.read(
-            Fields.joined(item.path("allergens")), findings, "Allergens of " + dish.name, null);
+    dish.allergens = Allergens.read(item.path("allergens"), findings, dish.name);
     List<JsonNode> offers = Fields.list(item.path("offers"));
     List<JsonNode> named = offers.stream().filter(offer -> offerName(offer) != null).toList();
     if (offers.size() > 1 && named.size() == offers.size()) {

@@ -14,11 +14,10 @@ import java.util.Optional;
 /**
  * A damaged row of {@code operation} that {@link RowScrub} found. If its checked column is damaged,
  * a peer must send the operation. Otherwise only its lookup columns or indexes are damaged.
+ *
+ * @param intact the content of the checked column; null if that is damaged
  */
-public final class DamagedOperation {
-  private final Found found;
-  private final OperationRow intact;
-
+public record DamagedOperation(Found found, OperationRow intact) {
   /**
    * A row as it stands in the table.
    *
@@ -36,7 +35,7 @@ public final class DamagedOperation {
       return new Found(
           row.getLong(1),
           row.getLong(2),
-          new CallId(OperationTable.column(row.getLong(3)), OperationTable.column(row.getLong(4))),
+          OperationTable.callIdIn(row, 3),
           new IndexEntry(OperationTypes.kind(row.getLong(2)), subject, audience, row.getLong(7)),
           bytes == null ? Payload.EMPTY : Payload.of(bytes));
     }
@@ -62,14 +61,6 @@ public final class DamagedOperation {
     }
   }
 
-  /**
-   * @param intact the content of the checked column; null if that is damaged
-   */
-  DamagedOperation(Found found, OperationRow intact) {
-    this.found = found;
-    this.intact = intact;
-  }
-
   public long id() {
     return found.id;
   }
@@ -92,13 +83,9 @@ public final class DamagedOperation {
     return intact == null ? Optional.empty() : Optional.of(repair(intact));
   }
 
-  Found found() {
-    return found;
-  }
-
   OperationRepair repair(OperationRow row) {
     boolean isLookedUpWrongly = intact != null || !found.agreesWith(row);
-    return new OperationRepair(found.stored.bytes(), row, isLookedUpWrongly);
+    return new OperationRepair(found.stored, row, isLookedUpWrongly);
   }
 
   @Override

@@ -11,14 +11,8 @@ import java.nio.file.StandardOpenOption;
  * Keeps a second process out of a data directory. The operating system releases the lock however
  * the process ends.
  */
-final class DirectoryLock implements AutoCloseable {
+record DirectoryLock(FileChannel channel) implements AutoCloseable {
   private static final String FILE = "replica.lock";
-
-  private final FileChannel channel;
-
-  private DirectoryLock(FileChannel channel) {
-    this.channel = channel;
-  }
 
   static DirectoryLock take(Path directory) {
     Path file = directory.resolve(FILE);

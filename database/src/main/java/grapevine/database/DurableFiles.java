@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /** Writes and moves files so that they survive a power cut and are never incomplete. */
 public final class DurableFiles {
@@ -61,5 +65,15 @@ public final class DurableFiles {
     try (FileChannel channel = FileChannel.open(directory)) {
       channel.force(true);
     }
+  }
+
+  /** The entries of the directory whose names match the glob, sorted. */
+  public static List<Path> list(Path directory, String glob) throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, glob)) {
+      found.forEach(files::add);
+    }
+    Collections.sort(files);
+    return files;
   }
 }

@@ -4,14 +4,8 @@ import grapevine.protocol.MemberId;
 import java.util.List;
 
 /** The member that owns the database: one row, or none in a copy. */
-final class IdentityTable {
+record IdentityTable(SqliteConnection connection) {
   private static final String TABLE = "identity";
-
-  private final SqliteConnection connection;
-
-  IdentityTable(SqliteConnection connection) {
-    this.connection = connection;
-  }
 
   List<MemberId> read() {
     return connection.all(

@@ -17,7 +17,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -274,9 +273,7 @@ final class LogTable {
           entry instanceof LogBatch.Stub stub
               ? new LogRecord(stub.dot(), known(id, stub.first(), records).update())
               : ((LogBatch.Full) entry).record();
-      Optional<LogBatch.Stub> stub =
-          entry instanceof LogBatch.Stub known ? Optional.of(known) : Optional.empty();
-      noting.note(record, stub.map(ignored -> noting.facts(record.callId())).orElse(null));
+      noting.note(record, entry instanceof LogBatch.Stub ? noting.facts(record.callId()) : null);
       records.put(record.dot(), record);
       appended.add(record);
     }

@@ -9,14 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The agreed members, including retired ones (R17), and the founders that this member has met. */
-final class MemberTable {
+record MemberTable(SqliteConnection connection) {
   private static final String TABLE = "member";
-
-  private final SqliteConnection connection;
-
-  MemberTable(SqliteConnection connection) {
-    this.connection = connection;
-  }
 
   /** Returns the members, sorted by id. */
   List<Member> read() {

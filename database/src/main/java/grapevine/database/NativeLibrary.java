@@ -2,7 +2,6 @@ package grapevine.database;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -44,10 +43,8 @@ final class NativeLibrary {
 
   /** Deletes files that sqlite-jdbc unpacked here and could not delete because it was killed. */
   private static void removeLeftovers(Path directory) throws IOException {
-    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(directory, "sqlite-*")) {
-      for (Path leftover : leftovers) {
-        Files.delete(leftover);
-      }
+    for (Path leftover : DurableFiles.list(directory, "sqlite-*")) {
+      Files.delete(leftover);
     }
   }
 }

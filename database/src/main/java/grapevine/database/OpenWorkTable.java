@@ -11,14 +11,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The lists of open work on disk. They are derived from the table of operations, and written in the
  * same transaction. So they need no version of the schema: earlier releases ignore them, and a mark
  * says which state they belong to.
  */
-final class OpenWorkTable {
+record OpenWorkTable(SqliteConnection connection) {
   static final String TABLE = "open_work";
 
   /**
@@ -55,12 +54,6 @@ final class OpenWorkTable {
   private static final int ENTRY_BYTES = Integer.BYTES + 4 * Long.BYTES;
   private static final int POSITION_BYTES = 2 * Double.BYTES;
 
-  private final SqliteConnection connection;
-
-  OpenWorkTable(SqliteConnection connection) {
-    this.connection = connection;
-  }
-
   /** Creates the tables in the open transaction, unless they are there. */
   void create() {
     TABLES.forEach(connection::update);
@@ -90,7 +83,7 @@ final class OpenWorkTable {
         "SELECT 1 FROM open_work WHERE at_millis = ? AND call_high = ? AND call_low = ? AND list IN (?"
             + ", ?".repeat(lists.size() - 1)
             + ")";
-    return connection.first(row -> row.getLong(1), sql, values.toArray()).isPresent();
+    return connection.hasRow(sql, values.toArray());
   }
 
   void put(Listing listing) {
@@ -163,8 +156,7 @@ final class OpenWorkTable {
 
   private static Listing verified(ResultSet row) throws SQLException {
     Listing listing = decode(row.getLong(1), row.getBytes(5));
-    CallId order =
-        new CallId(OperationTable.column(row.getLong(3)), OperationTable.column(row.getLong(4)));
+    CallId order = OperationTable.callIdIn(row, 3);
     if (!listing.place().equals(new ListCursor(row.getLong(2), order))) {
       throw new DamagedRecordException(TABLE, order.toString(), "its columns are not its entry's");
     }
@@ -209,8 +201,6 @@ final class OpenWorkTable {
   }
 
   private static int checksum(long list, byte[] entry) {
-    CRC32C crc = new CRC32C();
-    crc.update(entry, Integer.BYTES, entry.length - Integer.BYTES);
-    return (int) crc.getValue() ^ Long.hashCode(list);
+    return StoredOperation.checksum(entry) ^ Long.hashCode(list);
   }
 }

@@ -10,17 +10,25 @@ import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.CallId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The executed operations on disk. The newest ones may still be only in memory. */
-final class OperationTable implements WrittenRows {
+/**
+ * The executed operations on disk. The newest ones may still be only in memory.
+ *
+ * @param mayContain false if a call id is certainly not in the table. Most look-ups are for facts
+ *     that nobody has left
+ */
+record OperationTable(
+    SqliteConnection connection, MemberDictionary members, Predicate<CallId> mayContain)
+    implements WrittenRows {
   private static final String SELECT = "SELECT row FROM operation WHERE ";
   private static final String BY_CALL = SELECT + "call_high = ? AND call_low = ?";
   private static final String BY_SUBJECT = by(RowIndex.SUBJECT);
@@ -30,23 +38,8 @@ final class OperationTable implements WrittenRows {
           + SqliteConnection.LIMIT;
   private static final SqliteConnection.RowReader<byte[]> ROW = row -> row.getBytes(1);
 
-  private final SqliteConnection connection;
-  private final MemberDictionary members;
-  private final Predicate<CallId> mayContain;
-
   OperationTable(SqliteConnection connection, MemberDictionary members) {
     this(connection, members, callId -> true);
-  }
-
-  /**
-   * @param mayContain false if a call id is certainly not in the table. Most look-ups are for facts
-   *     that nobody has left
-   */
-  OperationTable(
-      SqliteConnection connection, MemberDictionary members, Predicate<CallId> mayContain) {
-    this.connection = connection;
-    this.members = members;
-    this.mayContain = mayContain;
   }
 
   private static String by(RowIndex index) {
@@ -120,12 +113,8 @@ final class OperationTable implements WrittenRows {
 
   @Override
   public boolean isAny(RowIndex index, long key) {
-    return connection
-        .first(
-            row -> row.getLong(1),
-            "SELECT 1 FROM operation WHERE " + index.column() + " = ? LIMIT 1",
-            key)
-        .isPresent();
+    return connection.hasRow(
+        "SELECT 1 FROM operation WHERE " + index.column() + " = ? LIMIT 1", key);
   }
 
   @Override
@@ -146,41 +135,27 @@ final class OperationTable implements WrittenRows {
   /** The call ids of the next rows of these kinds, by their sequence numbers. */
   TreeMap<Long, CallId> calls(List<OperationKind> kinds, long after, long limit) {
     TreeMap<Long, CallId> calls = new TreeMap<>();
-    connection
-        .all(
-            row ->
-                Map.entry(
-                    row.getLong(1), new CallId(column(row.getLong(2)), column(row.getLong(3)))),
-            "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind IN ("
-                + numbers(kinds)
-                + ") ORDER BY id LIMIT ?",
-            after,
-            limit)
-        .forEach(call -> calls.put(call.getKey(), call.getValue()));
+    connection.each(
+        row -> calls.put(row.getLong(1), callIdIn(row, 2)),
+        "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind IN ("
+            + numbers(kinds)
+            + ") ORDER BY id LIMIT ?",
+        after,
+        limit);
     return calls;
   }
 
   long countEvents() {
-    return connection
-        .first(
-            row -> row.getLong(1),
-            "SELECT count(*) FROM operation WHERE kind = ?",
-            OperationKind.ORDER_EVENT.number())
-        .orElseThrow();
+    return connection.number(
+        "SELECT count(*) FROM operation WHERE kind = ?", OperationKind.ORDER_EVENT.number());
   }
 
   @Override
   public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
-    List<OperationRow> rows = new ArrayList<>();
-    for (byte[] bytes :
-        connection.all(
-            ROW,
-            SELECT + "id > ? AND id <= ? AND kind IN (" + numbers(kinds) + ") ORDER BY id",
-            after,
-            upTo)) {
-      rows.add(decoded(bytes, row -> row.sequence() <= upTo, upTo));
-    }
-    return rows;
+    String sql = SELECT + "id > ? AND id <= ? AND kind IN (" + numbers(kinds) + ") ORDER BY id";
+    return connection.all(ROW, sql, after, upTo).stream()
+        .map(bytes -> decoded(bytes, row -> row.sequence() <= upTo, upTo))
+        .toList();
   }
 
   void insert(OperationRow row) {
@@ -213,7 +188,7 @@ final class OperationTable implements WrittenRows {
     // The writer may still have the intact page in memory. Then only the disk is damaged.
     boolean isTheSameRow =
         now.isPresent()
-            && (Arrays.equals(now.get(), repair.seen())
+            && (Arrays.equals(now.get(), repair.seen().bytes())
                 || StoredOperation.isSameButForRequestHash(now.get(), whole));
     if (!isTheSameRow) {
       return false;
@@ -318,6 +293,11 @@ final class OperationTable implements WrittenRows {
    */
   static long column(long half) {
     return half ^ Long.MIN_VALUE;
+  }
+
+  /** The call id in this column and the next. */
+  static CallId callIdIn(ResultSet row, int high) throws SQLException {
+    return new CallId(column(row.getLong(high)), column(row.getLong(high + 1)));
   }
 
   private List<OperationRow> decodedOf(RowIndex index, long key, List<byte[]> found) {

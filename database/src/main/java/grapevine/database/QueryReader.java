@@ -45,12 +45,7 @@ public final class QueryReader implements CommittedStates {
 
   /** From the newest state. */
   public QueryResult answer(Payload query) {
-    release();
-    try {
-      return answerNext(query);
-    } finally {
-      release();
-    }
+    return newest(state -> answering.answer(query, state));
   }
 
   /** Answers from the same state as the last answer, or from the newest if that was released. */

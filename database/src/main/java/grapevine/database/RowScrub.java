@@ -160,13 +160,10 @@ public final class RowScrub implements AutoCloseable {
 
   /** Whether the row is in all indexes. Without an index entry, queries do not find it. */
   private boolean isIndexed(OperationRow row) {
-    return connection
-            .first(
-                one -> 1,
-                "SELECT 1 FROM operation INDEXED BY operation_by_call WHERE call_high = ? AND id = ?",
-                OperationTable.column(row.callId().high()),
-                row.sequence())
-            .isPresent()
+    return connection.hasRow(
+            "SELECT 1 FROM operation INDEXED BY operation_by_call WHERE call_high = ? AND id = ?",
+            OperationTable.column(row.callId().high()),
+            row.sequence())
         && isListed(RowIndex.SUBJECT, row)
         && isListed(RowIndex.AUDIENCE, row);
   }
@@ -174,18 +171,15 @@ public final class RowScrub implements AutoCloseable {
   private boolean isListed(RowIndex index, OperationRow row) {
     Long key = index.of(row.indexEntry());
     return key == null
-        || connection
-            .first(
-                one -> 1,
-                "SELECT 1 FROM operation INDEXED BY "
-                    + index.index()
-                    + " WHERE "
-                    + index.column()
-                    + " = ? AND at_millis = ? AND id = ?",
-                key,
-                row.indexEntry().atMillis(),
-                row.sequence())
-            .isPresent();
+        || connection.hasRow(
+            "SELECT 1 FROM operation INDEXED BY "
+                + index.index()
+                + " WHERE "
+                + index.column()
+                + " = ? AND at_millis = ? AND id = ?",
+            key,
+            row.indexEntry().atMillis(),
+            row.sequence());
   }
 
   private Findings nextOfLog(int rowsMax) {

@@ -12,7 +12,7 @@ import java.util.List;
  * <p>A step waits until the cluster has agreed on its feature level (R26). So the program also
  * works on files that still lack the newest steps.
  */
-final class Schema {
+record Schema(List<SchemaStep> steps) {
   private static final long FIRST_RELEASED = 5;
 
   /** Add new steps at the end, each with a test and an archive ({@code docs/testing.md}). */
@@ -67,13 +67,11 @@ final class Schema {
           "CREATE INDEX operation_by_subject ON operation (subject, at_millis) WHERE subject IS NOT NULL",
           "CREATE INDEX operation_by_audience ON operation (audience, at_millis) WHERE audience IS NOT NULL");
 
-  private final List<SchemaStep> steps;
-
   /**
    * @param steps one step for each version after the first released one
    */
-  Schema(List<SchemaStep> steps) {
-    this.steps = List.copyOf(steps);
+  Schema {
+    steps = List.copyOf(steps);
   }
 
   /** Whether the file is new, so that {@link #create} must follow. */

@@ -9,14 +9,12 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -172,7 +170,8 @@ public final class SnapshotInstall {
     if (Files.isDirectory(workshop)) {
       Files.delete(emptied(workshop));
     }
-    for (Path file : filesOf(directory, "{" + ASIDE + "," + DatabaseFile.NAME + ".restoring}*")) {
+    for (Path file :
+        DurableFiles.list(directory, "{" + ASIDE + "," + DatabaseFile.NAME + ".restoring}*")) {
       Files.delete(file);
     }
     DurableFiles.syncDirectory(directory);
@@ -180,7 +179,7 @@ public final class SnapshotInstall {
 
   /** Where to move the old database: beside its write-ahead log, if that was moved already. */
   private static Path aside(Path directory) throws IOException {
-    for (Path wal : filesOf(directory, ASIDE + "*Z-wal")) {
+    for (Path wal : DurableFiles.list(directory, ASIDE + "*Z-wal")) {
       String name = wal.getFileName().toString();
       Path database = wal.resolveSibling(name.substring(0, name.length() - "-wal".length()));
       if (!Files.exists(database)) {
@@ -327,26 +326,17 @@ public final class SnapshotInstall {
 
   private static Path emptied(Path workshop) throws IOException {
     Files.createDirectories(workshop);
-    for (Path file : filesOf(workshop, "*")) {
+    for (Path file : DurableFiles.list(workshop, "*")) {
       Files.delete(file);
     }
     return workshop;
   }
 
   private static void removeOldest(Path directory) throws IOException {
-    List<Path> databases = filesOf(directory, ASIDE + "*Z");
+    List<Path> databases = DurableFiles.list(directory, ASIDE + "*Z");
     for (Path old : databases.subList(0, Math.max(0, databases.size() - ASIDE_MAX))) {
       Files.deleteIfExists(walOf(old));
       Files.delete(old);
     }
-  }
-
-  private static List<Path> filesOf(Path directory, String pattern) throws IOException {
-    List<Path> files = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, pattern)) {
-      found.forEach(files::add);
-    }
-    Collections.sort(files);
-    return files;
   }
 }

@@ -163,19 +163,13 @@ final class SqliteConnection implements AutoCloseable {
 
   <T> List<T> all(RowReader<T> reader, String sql, Object... values) {
     List<T> rows = new ArrayList<>();
-    try (ResultSet result = bound(sql, values).executeQuery()) {
-      while (result.next()) {
-        rows.add(reader.read(result));
-      }
-      return rows;
-    } catch (SQLException e) {
-      throw failed(sql, e);
-    }
+    each(row -> rows.add(reader.read(row)), sql, values);
+    return rows;
   }
 
   /** For results too long for a list. */
-  void each(RowVisitor visitor, String sql) {
-    try (ResultSet result = bound(sql, NO_VALUES).executeQuery()) {
+  void each(RowVisitor visitor, String sql, Object... values) {
+    try (ResultSet result = bound(sql, values).executeQuery()) {
       while (result.next()) {
         visitor.visit(result);
       }
@@ -192,8 +186,12 @@ final class SqliteConnection implements AutoCloseable {
     }
   }
 
-  long number(String sql) {
-    return first(row -> row.getLong(1), sql).orElseThrow();
+  long number(String sql, Object... values) {
+    return first(row -> row.getLong(1), sql, values).orElseThrow();
+  }
+
+  boolean hasRow(String sql, Object... values) {
+    return first(row -> true, sql, values).isPresent();
   }
 
   /**

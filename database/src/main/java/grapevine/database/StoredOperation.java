@@ -155,7 +155,7 @@ final class StoredOperation {
     return isThere ? number : null;
   }
 
-  private static int checksum(byte[] stored) {
+  static int checksum(byte[] stored) {
     CRC32C crc = new CRC32C();
     crc.update(stored, Integer.BYTES, stored.length - Integer.BYTES);
     return (int) crc.getValue();

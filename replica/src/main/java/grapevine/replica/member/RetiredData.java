@@ -4,11 +4,9 @@ import grapevine.database.DurableFiles;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,22 +47,15 @@ public final class RetiredData {
       }
     }
     // R30: the new member may come too late for an erasure, which would have deleted these.
-    try (DirectoryStream<Path> copies = Files.newDirectoryStream(data, COPIES)) {
-      for (Path copy : copies) {
-        Files.move(copy, directory.resolve(copy.getFileName()), StandardCopyOption.ATOMIC_MOVE);
-      }
+    for (Path copy : DurableFiles.list(data, COPIES)) {
+      Files.move(copy, directory.resolve(copy.getFileName()), StandardCopyOption.ATOMIC_MOVE);
     }
     DurableFiles.syncDirectory(directory);
     DurableFiles.syncDirectory(data);
   }
 
   public static List<Path> in(Path data) throws IOException {
-    List<Path> directories = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(data, PREFIX + "*")) {
-      found.forEach(directories::add);
-    }
-    Collections.sort(directories);
-    return directories;
+    return DurableFiles.list(data, PREFIX + "*");
   }
 
   static MemberId owner(Path directory, String name) {

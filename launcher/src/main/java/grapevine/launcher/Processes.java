@@ -17,23 +17,14 @@ import java.util.stream.Stream;
 /**
  * Processes that outlive the launcher. Each has a pid file in {@code run} and a log in {@code
  * logs}. A pid file also says when its process began, so a reused id never gets a signal.
+ *
+ * <p>Only Linux has the directory {@code proc}.
  */
-final class Processes {
+record Processes(Path folder, Path proc, Consumer<String> complaints) {
   private static final int STOP_SECONDS = 30;
   // Places in /proc/PID/stat, counted from the field after the program's name.
   private static final int STATE = 0;
   private static final int START_TICKS = 19;
-
-  private final Path folder;
-  private final Path proc;
-  private final Consumer<String> complaints;
-
-  /** Only Linux has the directory {@code proc}. */
-  Processes(Path folder, Path proc, Consumer<String> complaints) {
-    this.folder = folder;
-    this.proc = proc;
-    this.complaints = complaints;
-  }
 
   Path pidFile(String name) {
     return folder.resolve("run/" + name + ".pid");

@@ -282,7 +282,7 @@ public final class Replica implements AutoCloseable {
     container.setMaxFrameSize(LinkCodec.FRAME_BYTES_MAX);
     container.setInputBufferSize(LINK_READ_BYTES);
     container.setIdleTimeout(LINK_IDLE_MAX);
-    server.setHandler(made.endpoint(container));
+    server.setHandler(made.endpoint(container).asHandler());
     opened.push(server::stop);
     try {
       server.start();

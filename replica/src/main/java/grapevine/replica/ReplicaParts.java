@@ -84,7 +84,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 
 /** Creates and connects all parts of a replica manager, from its database to its HTTP endpoint. */
@@ -408,7 +407,7 @@ final class ReplicaParts {
     gauges.forced(forced);
   }
 
-  Handler endpoint(ServerWebSocketContainer container) {
+  HttpEndpoint endpoint(ServerWebSocketContainer container) {
     return new HttpEndpoint(
         new CallerRights(configuration.clusterKey(), tls),
         tls.level(),

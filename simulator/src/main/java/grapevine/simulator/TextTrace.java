@@ -8,13 +8,7 @@ import java.util.function.Consumer;
  * Turns a run into text, one line for each step. Two runs of one seed give the same lines, even
  * with different kinds of disk.
  */
-final class TextTrace implements Trace {
-  private final Consumer<String> lines;
-
-  TextTrace(Consumer<String> lines) {
-    this.lines = lines;
-  }
-
+record TextTrace(Consumer<String> lines) implements Trace {
   @Override
   public void note(long micros, String who, String verb, Object what) {
     lines.accept(

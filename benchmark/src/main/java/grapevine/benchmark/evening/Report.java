@@ -9,14 +9,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Prints the results for people, each as soon as it is known. */
-final class Report {
+record Report(PrintStream out) {
   private static final String ROW = "%-4s %6s %7s %6s %8s  %15s %15s %15s %15s  %5s %8s %9s%n";
-
-  private final PrintStream out;
-
-  Report(PrintStream out) {
-    this.out = out;
-  }
 
   /** Says what happens now, apart from the results. */
   static void say(String what) {

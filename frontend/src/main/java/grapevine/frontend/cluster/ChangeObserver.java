@@ -4,19 +4,12 @@ import grapevine.common.link.LinkMessage;
 
 /** Receives replica managers' messages about changes, on the loop's thread. Must not block. */
 public interface ChangeObserver {
-  ChangeObserver NONE =
-      new ChangeObserver() {
-        @Override
-        public int count() {
-          return 0;
-        }
-
-        @Override
-        public void changed(LinkMessage.Changes changes) {}
-      };
+  ChangeObserver NONE = changes -> {};
 
   /** How many streams are open. Without any, replica managers send no such messages. */
-  int count();
+  default int count() {
+    return 0;
+  }
 
   void changed(LinkMessage.Changes changes);
 }

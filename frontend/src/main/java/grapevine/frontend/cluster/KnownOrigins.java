@@ -2,6 +2,7 @@ package grapevine.frontend.cluster;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +32,7 @@ final class KnownOrigins {
     byUrl.compute(url, (same, was) -> new Sighting(was == null ? originOf(url) : was.origin, now));
     if (byUrl.size() > KNOWN_MAX) {
       byUrl.entrySet().stream()
-          .max((one, other) -> Long.compare(age(one, now), age(other, now)))
+          .max(Comparator.comparingLong(known -> now - known.getValue().seenNanos))
           .ifPresent(oldest -> byUrl.remove(oldest.getKey()));
     }
   }
@@ -43,10 +44,6 @@ final class KnownOrigins {
             .anyMatch(
                 sighting ->
                     sighting.origin.equals(origin) && now - sighting.seenNanos <= LIFE_NANOS);
-  }
-
-  private static long age(Map.Entry<String, Sighting> known, long now) {
-    return now - known.getValue().seenNanos;
   }
 
   /** The origin of a URL; empty if no page can come from it. */

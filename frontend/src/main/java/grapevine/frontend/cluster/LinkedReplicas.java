@@ -91,16 +91,13 @@ public final class LinkedReplicas implements ReplicaCluster {
     TreeMap<String, HostPort> wanted = new TreeMap<>(learnt);
     wanted.putAll(named);
     Map<String, LinkClient> gone = new TreeMap<>();
-    links
-        .entrySet()
-        .removeIf(
-            link -> {
-              boolean isGone = !link.getValue().address.equals(wanted.get(link.getKey()));
-              if (isGone) {
-                gone.put(link.getKey(), link.getValue().client);
-              }
-              return isGone;
-            });
+    links.forEach(
+        (name, link) -> {
+          if (!link.address.equals(wanted.get(name))) {
+            gone.put(name, link.client);
+          }
+        });
+    links.keySet().removeAll(gone.keySet());
     wanted.forEach(
         (name, address) -> {
           if (!links.containsKey(name)) {
@@ -159,7 +156,7 @@ public final class LinkedReplicas implements ReplicaCluster {
 
   @Override
   public ReplicaPort newPort() {
-    return new ReplicaPort(tls);
+    return new ReplicaPort(tls, UnaryOperator.identity());
   }
 
   @Override

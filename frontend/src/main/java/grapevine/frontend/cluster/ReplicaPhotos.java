@@ -24,22 +24,13 @@ import java.util.function.Supplier;
  * Stores and reads photos over HTTP, beside the links, so that no order waits behind a photo. A new
  * photo goes to all members that are heard. A read asks one member after another.
  */
-final class ReplicaPhotos implements PhotoStore {
+record ReplicaPhotos(
+    ReplicaCluster cluster, ReplicaPort port, Supplier<CompletableFuture<ClusterView>> view)
+    implements PhotoStore {
   private static final int DISKS = 2;
   private static final Duration PUT_MAX = Duration.ofSeconds(10);
   private static final Duration GET_MAX = Duration.ofSeconds(3);
   private static final int DISK_FULL = 507;
-
-  private final ReplicaCluster cluster;
-  private final ReplicaPort port;
-  private final Supplier<CompletableFuture<ClusterView>> view;
-
-  ReplicaPhotos(
-      ReplicaCluster cluster, ReplicaPort port, Supplier<CompletableFuture<ClusterView>> view) {
-    this.cluster = cluster;
-    this.port = port;
-    this.view = view;
-  }
 
   @Override
   public CompletableFuture<String> put(byte[] blob) {

@@ -33,10 +33,6 @@ public final class ReplicaPort {
   /** The body is empty if it was longer than allowed. */
   public record Answer(int status, String body) {}
 
-  public ReplicaPort(ClusterTls tls) {
-    this(tls, UnaryOperator.identity());
-  }
-
   /**
    * @param limits changes each time limit, because these run in real time also in tests
    */

@@ -26,15 +26,9 @@ public record Access(
     proxies = List.copyOf(proxies);
   }
 
-  /** Takes no events from Stripe. */
-  public Access(
-      Optional<ServedCertificate> certificate, List<AddressRange> proxies, boolean isPlayground) {
-    this(certificate, proxies, isPlayground, StripeEvents.NONE);
-  }
-
   /** For business: only operators may inject faults. */
   public Access(Optional<ServedCertificate> certificate, List<AddressRange> proxies) {
-    this(certificate, proxies, false);
+    this(certificate, proxies, false, StripeEvents.NONE);
   }
 
   public String scheme() {

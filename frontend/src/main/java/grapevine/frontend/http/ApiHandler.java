@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -71,20 +72,17 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
 
   private CompletableFuture<Reply> answer(
       Request request, Router.Match match, Optional<Upload> upload) {
+    Function<byte[], CompletableFuture<Reply>> withBody =
+        body ->
+            admit(
+                match,
+                new ApiRequest(request, match.captures(), body, upload, new Permit(admission)));
     if (match.bodyBytesMax() == 0 || upload.isPresent()) {
-      return admit(
-          match,
-          new ApiRequest(request, match.captures(), new byte[0], upload, new Permit(admission)));
+      return withBody.apply(new byte[0]);
     }
     // The body is read first: a client that sends slowly must not use up the limit, and a refusal
     // before the body has arrived would cost the client its connection.
-    return BodyReader.read(request, match.bodyBytesMax())
-        .thenCompose(
-            body ->
-                admit(
-                    match,
-                    new ApiRequest(
-                        request, match.captures(), body, upload, new Permit(admission))));
+    return BodyReader.read(request, match.bodyBytesMax()).thenCompose(withBody);
   }
 
   private CompletableFuture<Reply> admit(Router.Match match, ApiRequest request) {

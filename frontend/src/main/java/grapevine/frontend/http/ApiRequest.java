@@ -20,14 +20,11 @@ import org.eclipse.jetty.server.Request;
  * extracted. Safe to use on any thread.
  */
 public final class ApiRequest {
-  private final String path;
   private final List<String> captures;
   private final HttpFields headers;
   private final List<HttpCookie> cookies;
   private final QueryParameters parameters;
-  private final String remoteAddress;
-  private final boolean isHttps;
-  private final boolean isProxied;
+  private final Caller caller;
   private final HttpURI uri;
   private final byte[] body;
   private final Optional<Upload> upload;
@@ -35,15 +32,12 @@ public final class ApiRequest {
 
   ApiRequest(
       Request request, List<String> captures, byte[] body, Optional<Upload> upload, Permit place) {
-    this.path = request.getHttpURI().getPath();
     this.captures = List.copyOf(captures);
     this.headers = request.getHeaders().asImmutable();
     this.cookies =
         headers.contains(HttpHeader.COOKIE) ? List.copyOf(Request.getCookies(request)) : List.of();
     this.parameters = QueryParameters.of(request);
-    this.remoteAddress = Caller.of(request).network();
-    this.isHttps = Caller.of(request).isHttps();
-    this.isProxied = Caller.of(request).isProxied();
+    this.caller = Caller.of(request);
     this.uri = request.getHttpURI();
     this.body = body;
     this.upload = upload;
@@ -64,7 +58,7 @@ public final class ApiRequest {
 
   /** As it was sent, still encoded. */
   public String path() {
-    return path;
+    return uri.getPath();
   }
 
   /** The path segment that matched the route's n-th variable, counted from 0. */
@@ -78,13 +72,15 @@ public final class ApiRequest {
 
   /** The client's address; behind a proxy that is not trusted, the proxy's. */
   public String remoteAddress() {
-    return remoteAddress;
+    return caller.network();
   }
 
   /** The scheme, host and port that the client says it has called. */
   public String origin() {
-    boolean isUsual = uri.getPort() <= 0 || uri.getPort() == (isHttps ? 443 : 80);
-    return (isHttps ? "https://" : "http://") + host() + (isUsual ? "" : ":" + uri.getPort());
+    boolean isUsual = uri.getPort() <= 0 || uri.getPort() == (caller.isHttps() ? 443 : 80);
+    return (caller.isHttps() ? "https://" : "http://")
+        + host()
+        + (isUsual ? "" : ":" + uri.getPort());
   }
 
   /**
@@ -92,7 +88,7 @@ public final class ApiRequest {
    * And a front end without a public address of its own has only the word of its trusted proxy.
    */
   public boolean namesOwnHost(String ownUrl) {
-    return isNear(host()) || (isProxied && isNear(HttpURI.from(ownUrl).getHost()));
+    return isNear(host()) || (caller.isProxied() && isNear(HttpURI.from(ownUrl).getHost()));
   }
 
   private static boolean isNear(String host) {

@@ -71,8 +71,9 @@ public record Problem(
         path.length() <= INSTANCE_CHARS_MAX ? path : path.substring(0, INSTANCE_CHARS_MAX));
     document.put("retryable", code.isRetryable());
     document.putAll(members);
+    byte[] body = Json.bytes(document);
     Reply reply =
-        new Reply(code.status(), MEDIA_TYPE, Json.bytes(document), headers, Optional.of(code));
+        new Reply(code.status(), MEDIA_TYPE, body, headers, Optional.of(code), Optional.empty());
     if (code.status() == 401) {
       return reply.with(HttpHeader.WWW_AUTHENTICATE.asString(), CHALLENGE);
     }

@@ -39,15 +39,6 @@ public final class Reply {
       String contentType,
       byte[] body,
       List<HttpField> headers,
-      Optional<ProblemCode> problem) {
-    this(status, contentType, body, headers, problem, Optional.empty());
-  }
-
-  private Reply(
-      int status,
-      String contentType,
-      byte[] body,
-      List<HttpField> headers,
       Optional<ProblemCode> problem,
       Optional<Consumer<EventStream>> stream) {
     this.status = status;
@@ -79,11 +70,11 @@ public final class Reply {
 
   /** A reply without a body. */
   public static Reply empty(int status) {
-    return new Reply(status, "", new byte[0], List.of(), Optional.empty());
+    return of(status, "", new byte[0]);
   }
 
   public static Reply of(int status, String contentType, byte[] body) {
-    return new Reply(status, contentType, body, List.of(), Optional.empty());
+    return new Reply(status, contentType, body, List.of(), Optional.empty(), Optional.empty());
   }
 
   public Reply with(String header, String value) {

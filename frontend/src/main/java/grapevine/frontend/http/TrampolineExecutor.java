@@ -11,17 +11,11 @@ import org.slf4j.LoggerFactory;
  * Jetty submits a new task when it has written an answer, and waking another thread for each
  * request would be costly. Only for tasks that do not block, like all tasks here.
  */
-final class TrampolineExecutor implements TryExecutor {
+record TrampolineExecutor(QueuedThreadPool threads) implements TryExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(TrampolineExecutor.class);
 
   // Null on threads that are not running a task given to begin().
   private static final ThreadLocal<ArrayDeque<Runnable>> FOLLOWING = new ThreadLocal<>();
-
-  private final QueuedThreadPool threads;
-
-  TrampolineExecutor(QueuedThreadPool threads) {
-    this.threads = threads;
-  }
 
   /** Runs the task on the pool. Tasks that it submits follow it on the same thread. */
   void begin(Runnable task) {

@@ -31,17 +31,13 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** Reads watched things from the cluster. Each query goes to two replica managers, as all do. */
-final class Reads {
+record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
   private static final int THINGS_MAX = 1_024;
 
   /** Before level 6 each thing takes queries of its own. */
   private static final int SINGLE_THINGS_MAX = 16;
 
   private static final Viewer ANYBODY = new Viewer("watch", "watch", Role.OPERATOR);
-
-  private final Cluster cluster;
-  private final IntSupplier level;
-  private final LongSupplier nowMillis;
 
   /** The front end's loop, or a test's state in memory. */
   interface Cluster {
@@ -69,12 +65,6 @@ final class Reads {
     boolean isForItsToken() {
       return isForItsToken;
     }
-  }
-
-  Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
-    this.level = level;
-    this.cluster = cluster;
-    this.nowMillis = nowMillis;
   }
 
   /** R26: replica managers of earlier releases neither read batches nor announce lists. */

@@ -8,7 +8,6 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRights;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.Token;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -62,11 +61,7 @@ public final class WatchedOrders {
     // Clients see the exact status of an open order.
     OrderStatus status = OrderStatus.valueOf(order.status());
     return rights
-        .view(viewer)
-        .map(
-            view ->
-                new OrderQuery.FoundOrder(
-                    view.show(order), status, customer.id(), List.copyOf(rights.actors(viewer))))
+        .found(viewer, order, status)
         .map(answer -> new Found(answer, list.readAt(), read.durability));
   }
 }

@@ -45,11 +45,6 @@ public record FactReader(CommittedState committed, boolean isDemo) {
   /** The longest preparation and way that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
-  /** For a performer or a cause. */
-  public static FactReader once(CommittedState state, boolean isDemo) {
-    return new FactReader(state, isDemo);
-  }
-
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);
     if (unique.isEmpty()) {

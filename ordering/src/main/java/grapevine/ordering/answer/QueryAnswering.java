@@ -60,7 +60,7 @@ public record QueryAnswering(
    * do. Returns false if there is none.
    */
   public boolean readAhead(CommittedState state) throws CommittedState.Outdated {
-    OrderReader orders = new OrderReader(state, new Safety(state.timestamps().settled(), 1));
+    OrderReader orders = OrderReader.once(state);
     FactReader facts = new FactReader(state, catalogue.catalogue().isDemo());
     return new KitchenReader(state, restaurants, catalogue.catalogue()).readAhead()
         || new TakingsReader(state, orders, facts, restaurants.takings()).readAhead();

@@ -32,7 +32,7 @@ public record WebhookBody(EventType type, String timestamp, Object data) {
 
   private static Optional<ShownOrder> order(Action delivery, CommittedState state)
       throws CommittedState.Outdated {
-    return OrderAnswers.once(FactReader.once(state, false))
+    return OrderAnswers.once(new FactReader(state, false))
         .find(delivery.task().subject())
         .map(
             found ->

@@ -31,7 +31,7 @@ public record ContactReader(FactReader facts) {
 
   /** For a reader that keeps nothing from one state to the next, such as a performer. */
   public static ContactReader of(CommittedState state) {
-    return new ContactReader(FactReader.once(state, false));
+    return new ContactReader(new FactReader(state, false));
   }
 
   public Answer answer(GetContacts get) throws CommittedState.Outdated {

@@ -33,7 +33,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
 
   /** For a performer, which keeps nothing from one state to the next. */
   static MailReader of(CommittedState state, Catalogue catalogue) {
-    FactReader facts = FactReader.once(state, catalogue.isDemo());
+    FactReader facts = new FactReader(state, catalogue.isDemo());
     return new MailReader(
         facts,
         new ReceiptReader(

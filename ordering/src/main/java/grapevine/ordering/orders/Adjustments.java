@@ -3,7 +3,6 @@ package grapevine.ordering.orders;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.orders.OrderReader.Safety;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
@@ -55,9 +54,7 @@ public final class Adjustments implements AutoCloseable {
     Optional<Reservation> reservation =
         state.fact(OrderFacts.reservationKey(orderId), Reservation.class);
     Optional<Found> found =
-        reservation.isEmpty()
-            ? Optional.empty()
-            : new OrderReader(state, new Safety(state.timestamps().settled(), 1)).find(orderId);
+        reservation.isEmpty() ? Optional.empty() : OrderReader.once(state).find(orderId);
     if (found.isEmpty()) {
       return NONE;
     }

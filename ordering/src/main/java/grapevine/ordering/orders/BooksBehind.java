@@ -2,7 +2,6 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.orders.OrderReader.Safety;
 import grapevine.ordering.outbox.Cause;
 import grapevine.ordering.outbox.Cursor;
 import grapevine.ordering.payments.FollowOrder;
@@ -27,10 +26,7 @@ public final class BooksBehind implements Cause {
   @Override
   public Optional<Step> find(Listing entry, Cursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    Found found =
-        new OrderReader(state, new Safety(state.timestamps().settled(), 1))
-            .find(entry.orderId())
-            .orElse(null);
+    Found found = OrderReader.once(state).find(entry.orderId()).orElse(null);
     if (found == null
         || !found.paying().isBehind(found.exactStatus())
         || mayStillBeCooked(found, nowMillis)) {

@@ -26,14 +26,13 @@ final class ChoiceCheck {
   }
 
   void check(List<String> choiceIds) {
-    Set<String> unmatched = new TreeSet<>();
     Set<String> chosen = new TreeSet<>();
     for (int i = 0; i < choiceIds.size(); i++) {
       if (!chosen.add(choiceIds.get(i))) {
         issues.add(new QuoteIssue(Code.CHOICE_REPEATED, pointer + "/" + i, "a choice counts once"));
       }
     }
-    unmatched.addAll(chosen);
+    Set<String> unmatched = new TreeSet<>(chosen);
     for (Menu.Option option : item.options()) {
       checkOption(option, chosen, unmatched);
     }

@@ -27,10 +27,7 @@ public record OrderAnswers(CommittedState committed, OrderReader orders, FactRea
 
   /** For a reader that answers no query, and so shows no durability. */
   public static OrderAnswers once(FactReader facts) {
-    CommittedState state = facts.committed();
-    OrderReader orders =
-        new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
-    return new OrderAnswers(state, orders, facts);
+    return new OrderAnswers(facts.committed(), OrderReader.once(facts.committed()), facts);
   }
 
   /** An order, and the roles in which the viewer may act on it. */
@@ -59,26 +56,28 @@ public record OrderAnswers(CommittedState committed, OrderReader orders, FactRea
       return Optional.empty();
     }
     Found shown = found.get();
-    // Most viewers are guests, for whom the owner need not be looked up.
-    String owner =
-        viewer.canOwn() ? facts.ownerOf(shown.order().restaurantId()).orElse(null) : null;
-    OrderRights rights = shown.rights(owner);
+    OrderRights rights = rights(shown, viewer);
     return rights
         .view(viewer)
         .map(view -> new Part(shown, List.copyOf(rights.actors(viewer)), view));
   }
 
+  private OrderRights rights(Found shown, Viewer viewer) throws CommittedState.Outdated {
+    // Most viewers are guests, for whom the owner need not be looked up.
+    String owner =
+        viewer.canOwn() ? facts.ownerOf(shown.order().restaurantId()).orElse(null) : null;
+    return shown.rights(owner);
+  }
+
   public Answer order(OrderQuery.GetOrder get) throws CommittedState.Outdated {
-    Optional<Part> part = part(get.orderId(), get.viewer());
-    if (part.isEmpty()) {
+    Found found = findAny(get.orderId()).orElse(null);
+    if (found == null) {
       return unknown();
     }
-    Found found = part.get().found();
-    return new OrderQuery.FoundOrder(
-        part.get().view().show(found.order()),
-        found.exactStatus(),
-        found.customerId(),
-        part.get().actors());
+    return rights(found, get.viewer())
+        .found(get.viewer(), found.order(), found.exactStatus())
+        .map(Answer.class::cast)
+        .orElseGet(OrderAnswers::unknown);
   }
 
   public static Answer unknown() {

@@ -1,6 +1,5 @@
 package grapevine.ordering.orders;
 
-import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.payments.Payment;
@@ -63,13 +62,9 @@ public record OrderChange(
                     order,
                     row,
                     null,
-                    claimed.isEmpty() ? null : value(row, key, OrderFacts.ClaimFact.class),
-                    reserving.isEmpty() ? null : value(row, key, Reservation.class).reserved(),
-                    paid.isEmpty() ? null : value(row, key, Payment.class),
-                    told.isEmpty() ? null : value(row, key, WebhookFacts.Announced.class)));
-  }
-
-  private static <T> T value(OperationRow row, String key, Class<T> type) {
-    return Json.readOwn(Fact.valueIn(row, key), type);
+                    claimed.isEmpty() ? null : Fact.read(row, OrderFacts.ClaimFact.class),
+                    reserving.isEmpty() ? null : Fact.read(row, Reservation.class).reserved(),
+                    paid.isEmpty() ? null : Fact.read(row, Payment.class),
+                    told.isEmpty() ? null : Fact.read(row, WebhookFacts.Announced.class)));
   }
 }

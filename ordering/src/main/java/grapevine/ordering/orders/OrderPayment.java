@@ -91,46 +91,29 @@ public record OrderPayment(
   }
 
   OrderPayment notWaiting() {
-    return new OrderPayment(
-        method,
-        online,
-        onlinePence,
-        takenPence,
-        null,
-        null,
-        openedAt,
-        refunds,
-        dispute,
-        handedOverAsPaid,
-        collectedPence);
+    return with(null, null, refunds, dispute, handedOverAsPaid, collectedPence);
   }
 
   OrderPayment forCourier() {
-    return new OrderPayment(
-        method,
-        online,
-        onlinePence,
-        takenPence,
-        null,
-        payBy,
-        openedAt,
-        List.of(),
-        null,
-        handedOverAsPaid,
-        collectedPence);
+    return with(null, payBy, List.of(), null, handedOverAsPaid, collectedPence);
   }
 
   OrderPayment completed(Boolean asPaid, Long collected) {
+    return with(url, payBy, refunds, dispute, asPaid, collected);
+  }
+
+  private OrderPayment with(
+      String page, String by, List<Refunded> all, String disputed, Boolean asPaid, Long collected) {
     return new OrderPayment(
         method,
         online,
         onlinePence,
         takenPence,
-        url,
-        payBy,
+        page,
+        by,
         openedAt,
-        refunds,
-        dispute,
+        all,
+        disputed,
         asPaid,
         collected);
   }

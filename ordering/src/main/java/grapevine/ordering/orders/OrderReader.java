@@ -74,18 +74,18 @@ public record OrderReader(CommittedState committed, Safety safety) {
         : VectorTimestamp.of(dot);
   }
 
+  /** For callers that show no durability. */
+  public static OrderReader once(CommittedState state) {
+    return new OrderReader(state, new Safety(state.timestamps().settled(), 1));
+  }
+
   /** Finds an order of this customer. Empty if it belongs to another customer. */
   public Optional<Found> find(String orderId, String customerId) throws CommittedState.Outdated {
-    return find(orderId, Optional.of(customerId));
+    return find(orderId).filter(found -> customerId.equals(found.customerId()));
   }
 
   /** Finds an order of any customer. */
   public Optional<Found> find(String orderId) throws CommittedState.Outdated {
-    return find(orderId, Optional.empty());
-  }
-
-  private Optional<Found> find(String orderId, Optional<String> customerId)
-      throws CommittedState.Outdated {
     Optional<CallId> id = CanonicalHash.callIdOf(orderId);
     if (id.isEmpty()) {
       return Optional.empty();
@@ -95,7 +95,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
       progress =
           committed.fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
     }
-    return progress.flatMap(state -> found(state, customerId));
+    return progress.flatMap(state -> found(state, Optional.empty()));
   }
 
   /** The order that this row placed. Empty if the row is no order, or another customer's order. */

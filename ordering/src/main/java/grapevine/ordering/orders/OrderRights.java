@@ -5,6 +5,7 @@ import grapevine.ordering.accounts.Rights;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -74,5 +75,12 @@ public record OrderRights(
     return actors.isEmpty() && (hidden || !viewer.is(Role.OPERATOR))
         ? Optional.empty()
         : Optional.of(OrderView.of(viewer, actors));
+  }
+
+  /** The order as the viewer gets it. Empty if the viewer may not see it. */
+  public Optional<OrderQuery.FoundOrder> found(Viewer viewer, Order order, OrderStatus status) {
+    List<Actor> actors = List.copyOf(actors(viewer));
+    return view(viewer)
+        .map(view -> new OrderQuery.FoundOrder(view.show(order), status, customerId, actors));
   }
 }

@@ -37,18 +37,7 @@ public record Quote(
   }
 
   public Quote payableBy(List<PaymentMethod> methods) {
-    return new Quote(
-        lines,
-        subtotalPence,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        totalPence,
-        orderable,
-        issues,
-        arrival,
-        methods.isEmpty() ? null : List.copyOf(methods));
+    return with(issues, methods.isEmpty() ? null : List.copyOf(methods));
   }
 
   public boolean has(QuoteIssue.Code code) {
@@ -59,6 +48,10 @@ public record Quote(
   public Quote with(QuoteIssue issue) {
     List<QuoteIssue> all = new ArrayList<>(issues);
     all.add(issue);
+    return with(all, paymentMethods);
+  }
+
+  private Quote with(List<QuoteIssue> all, List<PaymentMethod> methods) {
     return new Quote(
         lines,
         subtotalPence,
@@ -67,9 +60,9 @@ public record Quote(
         serviceFeePence,
         tipPence,
         totalPence,
-        false,
+        all.isEmpty(),
         all,
         arrival,
-        paymentMethods);
+        methods);
   }
 }

@@ -54,37 +54,17 @@ public record QuotedLine(
 
   /** The line when only so many are left. The line that was ordered stays as it is. */
   QuotedLine withLeft(int left) {
-    return left >= quantity
-        ? this
-        : new QuotedLine(
-            itemId,
-            name,
-            left,
-            unitPricePence,
-            Money.times(unitPricePence, left),
-            choices,
-            diet,
-            allergens,
-            note,
-            ordered == null ? quantity : ordered,
-            heading);
+    int first = ordered == null ? quantity : ordered;
+    return left >= quantity ? this : with(left, Money.times(unitPricePence, left), note, first);
   }
 
   QuotedLine withoutNote() {
-    return note == null
-        ? this
-        : new QuotedLine(
-            itemId,
-            name,
-            quantity,
-            unitPricePence,
-            linePence,
-            choices,
-            diet,
-            allergens,
-            null,
-            ordered,
-            heading);
+    return note == null ? this : with(quantity, linePence, null, ordered);
+  }
+
+  private QuotedLine with(int count, long pence, String text, Integer first) {
+    return new QuotedLine(
+        itemId, name, count, unitPricePence, pence, choices, diet, allergens, text, first, heading);
   }
 
   int level() {

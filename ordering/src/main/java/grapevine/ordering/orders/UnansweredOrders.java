@@ -23,17 +23,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds orders that no restaurant has answered, by the time they are due. Used by one thread. */
-public final class UnansweredOrders implements AutoCloseable {
+public record UnansweredOrders(CommittedStates states) implements AutoCloseable {
   /** It is part of the updates, so it must be the same at every replica manager. */
   public static final long ANSWER_MILLIS_MAX = Timing.ANSWER_MILLIS_MAX;
 
   private static final Safety NOT_SHOWN = new Safety(VectorTimestamp.ZERO, 1);
-
-  private final CommittedStates states;
-
-  public UnansweredOrders(CommittedStates states) {
-    this.states = states;
-  }
 
   /**
    * An order whose status is still PLACED.

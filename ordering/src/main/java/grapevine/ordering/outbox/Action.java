@@ -93,17 +93,10 @@ public record Action(
   /** The running try may have begun before the new reason to act, so another one follows it. */
   private Action wantedAgain(long atMillis) {
     return switch (state) {
-      case WANTED ->
-          new Action(
-              task,
-              state,
-              turn,
-              failures,
-              wantedAtMillis,
-              Math.min(dueAtMillis, atMillis),
-              takenBy,
-              false,
-              note);
+      case WANTED -> {
+        long dueAt = Math.min(dueAtMillis, atMillis);
+        yield new Action(task, state, turn, failures, wantedAtMillis, dueAt, takenBy, false, note);
+      }
       case TAKEN ->
           new Action(task, state, turn, failures, wantedAtMillis, dueAtMillis, takenBy, true, note);
       case DONE, GIVEN_UP ->

@@ -4,6 +4,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -217,16 +218,10 @@ public record PaymentRules(ForcedState state) {
     if (failed.isEmpty()) {
       return ForcedResult.OVERTAKEN;
     }
-    keep(
-        payment
-            .get()
-            .with(
-                payment.get().refunds().stream()
-                    .map(
-                        refund ->
-                            refund.equals(failed.get()) ? refund.in(Refund.State.BY_HAND) : refund)
-                    .toList()),
-        failed.get().atMillis());
+    Refund owed = failed.get();
+    List<Refund> refunds = new ArrayList<>(payment.get().refunds());
+    refunds.replaceAll(refund -> refund.equals(owed) ? owed.in(Refund.State.BY_HAND) : refund);
+    keep(payment.get().with(refunds), owed.atMillis());
     return ForcedResult.DONE;
   }
 

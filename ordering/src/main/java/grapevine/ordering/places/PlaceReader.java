@@ -18,21 +18,7 @@ import java.util.TreeSet;
  * Reads from one committed state where postcodes are and which data is loaded around them. It also
  * decides what to ask providers for.
  */
-public final class PlaceReader {
-  private final CommittedState committed;
-  private final FactReader facts;
-  private final ProviderReader provided;
-  private final CatalogueQueries catalogue;
-  private final ProviderMode providers;
-
-  public PlaceReader(FactReader facts, CatalogueQueries catalogue, ProviderMode providers) {
-    this.committed = facts.committed();
-    this.facts = facts;
-    this.provided = new ProviderReader(committed);
-    this.catalogue = catalogue;
-    this.providers = providers;
-  }
-
+public record PlaceReader(FactReader facts, CatalogueQueries catalogue, ProviderMode providers) {
   /**
    * The position of a postcode, if it is known, and requests to providers that could improve the
    * answer.
@@ -89,7 +75,9 @@ public final class PlaceReader {
   }
 
   private Optional<PostcodeResolved> resolved(Postcode postcode) throws CommittedState.Outdated {
-    return committed.cached("postcode/" + postcode.text(), () -> provided.postcode(postcode));
+    return facts
+        .committed()
+        .cached("postcode/" + postcode.text(), () -> provided().postcode(postcode));
   }
 
   /** Whether searches show restaurants from the map. These can be found only by a position. */
@@ -104,7 +92,7 @@ public final class PlaceReader {
 
   public Area area(Place place, long atMillis) throws CommittedState.Outdated {
     Tile tile = place.tile();
-    Optional<AreaLoaded> loaded = provided.area(tile);
+    Optional<AreaLoaded> loaded = provided().area(tile);
     boolean isFresh =
         loaded.filter(area -> Freshness.AREA.isFresh(area.fetchedAtMillis(), atMillis)).isPresent();
     // If only the position of the outcode is known, the tile is not known.
@@ -113,7 +101,7 @@ public final class PlaceReader {
     }
     // If the area is not fresh, the ratings are fetched together with the map.
     boolean areRatingsWanted =
-        providers.asks() && isFresh && !provided.areRatingsFresh(tile, atMillis);
+        providers.asks() && isFresh && !provided().areRatingsFresh(tile, atMillis);
     return new Area(
         usable(loaded, atMillis),
         false,
@@ -127,7 +115,7 @@ public final class PlaceReader {
   /** The providers whose data a loaded area contains. */
   public List<String> sources(AreaLoaded area) throws CommittedState.Outdated {
     List<String> sources = new ArrayList<>(area.sources());
-    if (provided.ratings(area.tile()).isPresent()) {
+    if (provided().ratings(area.tile()).isPresent()) {
       sources.add(Attribution.FSA.source());
     }
     return sources;
@@ -161,7 +149,7 @@ public final class PlaceReader {
   private Answer postcodes(PlaceQuery.ListPostcodes list) throws CommittedState.Outdated {
     String prefix = list.prefix().replace(" ", "");
     TreeSet<Postcode> found = new TreeSet<>();
-    for (PostcodeResolved resolved : provided.postcodes(ProviderKeys.areaOf(prefix))) {
+    for (PostcodeResolved resolved : provided().postcodes(ProviderKeys.areaOf(prefix))) {
       if (resolved.known()) {
         found.add(resolved.postcode());
       }
@@ -172,5 +160,9 @@ public final class PlaceReader {
             .filter(postcode -> postcode.text().replace(" ", "").startsWith(prefix))
             .limit(list.limit())
             .toList());
+  }
+
+  private ProviderReader provided() {
+    return new ProviderReader(facts.committed());
   }
 }

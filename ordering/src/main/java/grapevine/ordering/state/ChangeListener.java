@@ -8,19 +8,12 @@ import java.util.List;
  * block or throw.
  */
 public interface ChangeListener {
-  ChangeListener NONE =
-      new ChangeListener() {
-        @Override
-        public boolean isListening() {
-          return false;
-        }
-
-        @Override
-        public void changed(List<Long> keys, VectorTimestamp value) {}
-      };
+  ChangeListener NONE = (keys, value) -> {};
 
   /** Called for each row, to skip the work if nobody is listening. */
-  boolean isListening();
+  default boolean isListening() {
+    return false;
+  }
 
   /**
    * @param keys the first half of the call id, the subject and the audience of every row that is

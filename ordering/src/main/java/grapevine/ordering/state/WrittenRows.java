@@ -6,73 +6,42 @@ import java.util.Optional;
 
 /** The rows that were written to the tables. */
 public interface WrittenRows {
-  WrittenRows NONE = new None();
+  /** Tables without rows. */
+  WrittenRows NONE = () -> 0;
 
   /** The sequence number of the last row written so far. */
   long sequence();
 
-  Optional<OperationRow> find(CallId callId);
+  default Optional<OperationRow> find(CallId callId) {
+    return Optional.empty();
+  }
 
-  List<OperationRow> ofSubject(long subject, OperationKind kind);
+  default List<OperationRow> ofSubject(long subject, OperationKind kind) {
+    return List.of();
+  }
 
   /** An order, if it is there, and its events. */
-  List<OperationRow> orderAndEvents(CallId order);
+  default List<OperationRow> orderAndEvents(CallId order) {
+    return List.of();
+  }
 
   /** The rows that come after {@code after}, the newest first. */
-  List<OperationRow> newest(
-      RowIndex index, long key, OperationKind kind, ListCursor after, long limit);
+  default List<OperationRow> newest(
+      RowIndex index, long key, OperationKind kind, ListCursor after, long limit) {
+    return List.of();
+  }
 
-  boolean isAny(RowIndex index, long key);
+  default boolean isAny(RowIndex index, long key) {
+    return false;
+  }
 
   /** The first orders in this part of a list of open work. */
-  List<Listing> listed(ListRange range, long limit);
+  default List<Listing> listed(ListRange range, long limit) {
+    return List.of();
+  }
 
   /** The rows of these kinds, in the sequence in which they were executed. */
-  List<OperationRow> between(long after, long upTo, List<OperationKind> kinds);
-
-  /** Tables without rows. */
-  final class None implements WrittenRows {
-    private None() {}
-
-    @Override
-    public long sequence() {
-      return 0;
-    }
-
-    @Override
-    public Optional<OperationRow> find(CallId callId) {
-      return Optional.empty();
-    }
-
-    @Override
-    public List<OperationRow> ofSubject(long subject, OperationKind kind) {
-      return List.of();
-    }
-
-    @Override
-    public List<OperationRow> orderAndEvents(CallId order) {
-      return List.of();
-    }
-
-    @Override
-    public List<OperationRow> newest(
-        RowIndex index, long key, OperationKind kind, ListCursor after, long limit) {
-      return List.of();
-    }
-
-    @Override
-    public boolean isAny(RowIndex index, long key) {
-      return false;
-    }
-
-    @Override
-    public List<Listing> listed(ListRange range, long limit) {
-      return List.of();
-    }
-
-    @Override
-    public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
-      return List.of();
-    }
+  default List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
+    return List.of();
   }
 }

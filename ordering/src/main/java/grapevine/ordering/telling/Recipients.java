@@ -73,11 +73,7 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
 
   private OrderStatus heard(OrderProgress progress) throws CommittedState.Outdated {
     StartTelling start = progress.announcing().start();
-    return contacts
-        .facts()
-        .find(Tell.Told.key(order.orderId()), Tell.Told.class)
-        .map(Tell.Told::status)
-        .orElse(OrderStatus.LOWEST)
+    return Tell.Told.in(contacts.facts(), order.orderId())
         .join(start == null ? OrderStatus.LOWEST : start.status());
   }
 

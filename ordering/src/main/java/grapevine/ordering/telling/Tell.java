@@ -5,8 +5,10 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.webhooks.Announce;
 import grapevine.ordering.webhooks.WebhookFacts;
 import java.util.List;
@@ -32,6 +34,11 @@ public record Tell(
   record Told(OrderStatus status) {
     static String key(String orderId) {
       return ForcedFacts.key("told", orderId);
+    }
+
+    /** The status that the customer was last told. */
+    static OrderStatus in(FactReader facts, String orderId) throws CommittedState.Outdated {
+      return facts.find(key(orderId), Told.class).map(Told::status).orElse(OrderStatus.LOWEST);
     }
   }
 

@@ -79,12 +79,7 @@ public record TellingReader(ContactReader contacts) {
     if (found.isEmpty() || !contacts.hasEverHad(telling.person(), telling.subscriptionId())) {
       return false;
     }
-    OrderStatus told =
-        contacts
-            .facts()
-            .find(Tell.Told.key(telling.orderId()), Tell.Told.class)
-            .map(Tell.Told::status)
-            .orElse(OrderStatus.LOWEST);
+    OrderStatus told = Tell.Told.in(contacts.facts(), telling.orderId());
     boolean isStatus =
         telling.occasion() != Occasion.DELAYED && telling.occasion() != Occasion.SHORTENED;
     String at = Rfc3339.ofMillis(telling.atMillis());

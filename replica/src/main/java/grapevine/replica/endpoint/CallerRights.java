@@ -23,7 +23,7 @@ import org.eclipse.jetty.server.Request;
  * only what their role needs. The cluster's credential proves that its owner has the cluster key:
  * operators send it, and so do processes of older releases.
  */
-public final class CallerRights {
+public record CallerRights(ClusterKey key, ClusterTls tls) {
   private static final Set<String> OF_EVERYBODY = Set.of("/healthz", CertificateIssuer.PATH);
   private static final Set<String> OF_REPLICA_MANAGERS =
       Set.of(LinkClient.PATH, SnapshotEndpoint.PATH, MemberClient.MEMBERS, MemberClient.JOIN);
@@ -37,14 +37,6 @@ public final class CallerRights {
           HttpEndpoint.PROVIDERS,
           LiveViewEndpoint.CHAOS,
           LiveViewEndpoint.STEPS);
-
-  private final ClusterKey key;
-  private final ClusterTls tls;
-
-  public CallerRights(ClusterKey key, ClusterTls tls) {
-    this.key = key;
-    this.tls = tls;
-  }
 
   /** Whom the caller's certificate names; empty if the connection is not encrypted. */
   Optional<ProcessIdentity> identity(Request request) {

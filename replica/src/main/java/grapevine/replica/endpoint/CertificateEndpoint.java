@@ -10,15 +10,7 @@ import java.security.cert.X509Certificate;
  * Gives invited processes their certificates. Everybody may ask, because the invitation, or the
  * certificate before, shows who it is.
  */
-public final class CertificateEndpoint {
-  private final CertificateIssuer admin;
-  private final ClusterTls tls;
-
-  public CertificateEndpoint(CertificateIssuer admin, ClusterTls tls) {
-    this.admin = admin;
-    this.tls = tls;
-  }
-
+public record CertificateEndpoint(CertificateIssuer admin, ClusterTls tls) {
   void serve(byte[] body, Exchange exchange) {
     X509Certificate[] shown = CallerRights.certificates(exchange.request());
     if (shown == null) {

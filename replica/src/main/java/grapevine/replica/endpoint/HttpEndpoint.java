@@ -30,7 +30,23 @@ import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
  * Serves the replica manager's port: links, status pages and the operator's instructions. {@link
  * CallerRights} decides who may call what. A link is refused before the upgrade to a WebSocket.
  */
-public final class HttpEndpoint extends Handler.Abstract {
+public record HttpEndpoint(
+    CallerRights rights,
+    ClusterLevel level,
+    ServerWebSocketContainer container,
+    IncomingLinks connections,
+    LinkTraffic traffic,
+    ReportedStatus reported,
+    Supplier<StatusPage> statusPage,
+    Supplier<ProvidersPage> providersPage,
+    ProcessMetrics metrics,
+    SnapshotEndpoint snapshots,
+    Supplier<Optional<byte[]>> erasureList,
+    PhotoEndpoint photos,
+    OperationSource operations,
+    MemberEndpoint members,
+    CertificateEndpoint certificates,
+    LiveViewEndpoint liveView) {
   static final String PROVIDERS = "/providers";
   private static final Map<String, String> METHODS =
       Map.ofEntries(
@@ -58,69 +74,27 @@ public final class HttpEndpoint extends Handler.Abstract {
 
   private record Readiness(boolean ready) {}
 
-  private final CallerRights rights;
-  private final ClusterLevel level;
-  private final ServerWebSocketContainer container;
-  private final IncomingLinks connections;
-  private final LinkTraffic traffic;
-  private final ReportedStatus reported;
-  private final Supplier<StatusPage> statusPage;
-  private final Supplier<ProvidersPage> providersPage;
-  private final ProcessMetrics metrics;
-  private final SnapshotEndpoint snapshots;
-  private final Supplier<Optional<byte[]>> erasureList;
-  private final PhotoEndpoint photos;
-  private final OperationSource operations;
-  private final MemberEndpoint members;
-  private final CertificateEndpoint certificates;
-  private final LiveViewEndpoint liveView;
-
-  public HttpEndpoint(
-      CallerRights rights,
-      ClusterLevel level,
-      ServerWebSocketContainer container,
-      IncomingLinks connections,
-      LinkTraffic traffic,
-      ReportedStatus reported,
-      Supplier<StatusPage> statusPage,
-      Supplier<ProvidersPage> providersPage,
-      ProcessMetrics metrics,
-      SnapshotEndpoint snapshots,
-      Supplier<Optional<byte[]>> erasureList,
-      PhotoEndpoint photos,
-      OperationSource operations,
-      MemberEndpoint members,
-      CertificateEndpoint certificates,
-      LiveViewEndpoint liveView) {
-    this.rights = rights;
-    this.level = level;
-    this.container = container;
-    this.connections = connections;
-    this.traffic = traffic;
-    this.reported = reported;
-    this.statusPage = statusPage;
-    this.providersPage = providersPage;
-    this.metrics = metrics;
-    this.snapshots = snapshots;
-    this.erasureList = erasureList;
-    this.photos = photos;
-    this.operations = operations;
-    this.members = members;
-    this.certificates = certificates;
-    this.liveView = liveView;
+  public Handler asHandler() {
+    return new Handler.Abstract() {
+      @Override
+      public boolean handle(Request request, Response response, Callback callback)
+          throws IOException {
+        answer(new Exchange(request, response, callback));
+        return true;
+      }
+    };
   }
 
-  @Override
-  public boolean handle(Request request, Response response, Callback callback) throws IOException {
+  private void answer(Exchange exchange) throws IOException {
+    Request request = exchange.request();
     String path = Request.getPathInContext(request);
     String method = methodOf(path, request.getMethod());
-    Exchange exchange = new Exchange(request, response, callback);
     Optional<Problem> refusal = rights.refusal(request, path);
     if (refusal.isPresent()) {
       if (refusal.get().status() == 401) {
         exchange.header(HttpHeader.WWW_AUTHENTICATE, "Bearer");
       }
-      refusal.get().write(response, callback);
+      refusal.get().write(exchange.response(), exchange.callback());
     } else if (method == null) {
       exchange.refuse(
           404, "NOT_FOUND", "there is nothing here; see /status, /metrics and /healthz");
@@ -130,7 +104,6 @@ public final class HttpEndpoint extends Handler.Abstract {
     } else {
       serve(path, exchange);
     }
-    return true;
   }
 
   private static String methodOf(String path, String asked) {

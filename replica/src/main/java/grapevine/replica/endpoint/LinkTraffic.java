@@ -5,7 +5,6 @@ import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.Input;
-import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaCall;
@@ -195,12 +194,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
 
   // Fenced members are known too, because they must agree to their own removal.
   private boolean isKnown(MemberId sender) {
-    for (Member member : view.report().members()) {
-      if (member.id().equals(sender)) {
-        return true;
-      }
-    }
-    return false;
+    return view.report().members().stream().anyMatch(member -> member.id().equals(sender));
   }
 
   private LinkMessage refused(ReplicaCall call, Outcome outcome) {

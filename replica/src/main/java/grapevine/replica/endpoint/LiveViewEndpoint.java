@@ -16,21 +16,11 @@ import org.eclipse.jetty.http.HttpHeader;
  * Serves the front ends' live view: it reports how far an update has come and what happened last,
  * and takes instructions to inject faults.
  */
-public final class LiveViewEndpoint {
+public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
   public static final String CALLS = "/internal/calls/";
   public static final String CHAOS = "/admin/chaos";
   public static final String STEPS = "/internal/steps";
   private static final long ANSWER_MILLIS_MAX = 1_000;
-
-  private final String name;
-  private final Chaos chaos;
-  private final CallTracer tracer;
-
-  public LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
-    this.name = name;
-    this.chaos = chaos;
-    this.tracer = tracer;
-  }
 
   void find(String path, Exchange exchange) {
     Optional<CallId> callId = OperationSource.callIdOf(path);

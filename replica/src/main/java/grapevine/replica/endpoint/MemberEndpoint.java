@@ -16,7 +16,7 @@ import org.eclipse.jetty.http.HttpHeader;
 /**
  * Serves the list of members over HTTP, and requests from operators and new members to change it.
  */
-public final class MemberEndpoint {
+public record MemberEndpoint(MemberAdmin admin) {
   static final String LEAVE = "/admin/leave";
   public static final String RETIRE = "/admin/retire";
   public static final Map<String, String> METHODS =
@@ -28,12 +28,6 @@ public final class MemberEndpoint {
    * @param frontEnd null for a replica manager
    */
   private record Retire(String name, Boolean frontEnd) {}
-
-  private final MemberAdmin admin;
-
-  public MemberEndpoint(MemberAdmin admin) {
-    this.admin = admin;
-  }
 
   /**
    * @param caller whom the caller's certificate names

@@ -22,13 +22,7 @@ import java.util.function.Supplier;
  * from where they are kept anyway, so they cost nothing between scrapes. Those of the core are
  * about 50 ms old at most.
  */
-public final class ReplicaGauges {
-  private final ProcessMetrics metrics;
-
-  public ReplicaGauges(ProcessMetrics metrics) {
-    this.metrics = metrics;
-  }
-
+public record ReplicaGauges(ProcessMetrics metrics) {
   public void core(CoreView view) {
     report(view, "grapevine.log.records", "records in the log", ReplicaReport::logLength);
     report(view, "grapevine.held.updates", "updates held back", ReplicaReport::heldUpdates);
@@ -88,13 +82,17 @@ public final class ReplicaGauges {
         name,
         "grapevine.peer.link.up",
         "1 while the link dialled from here is open",
-        () -> peers.state(name).map(PeerLinks.PeerState::isUp).orElse(false) ? 1 : 0);
+        () -> peers.state(name).map(PeerLinks.PeerState::linkUp).orElse(false) ? 1 : 0);
     peer(
         name,
         "grapevine.peer.heard.ago.seconds",
         "since the peer's last gossip; NaN for never since the start",
         () ->
-            orNaN(peers.state(name).map(PeerLinks.PeerState::lastHeardMillis).orElse(-1L)) / 1000);
+            peers
+                .state(name)
+                .map(PeerLinks.PeerState::lastHeardMillis)
+                .map(millis -> millis / 1e3)
+                .orElse(Double.NaN));
     peer(
         name,
         "grapevine.peer.lag.records",
@@ -154,9 +152,5 @@ public final class ReplicaGauges {
 
   private static long ownRecords(ReplicaReport report) {
     return report.replicaTimestamp().get(report.member());
-  }
-
-  private static double orNaN(long millis) {
-    return millis < 0 ? Double.NaN : millis;
   }
 }

@@ -56,7 +56,7 @@ public record StatusPage(
     long callsRefused,
     long callsTooLate,
     int links,
-    List<PeerEntry> peers,
+    List<PeerLinks.PeerState> peers,
     long executed,
     ReplicaMetrics.Answered callsAnswered,
     Long p95Micros,
@@ -64,21 +64,6 @@ public record StatusPage(
     List<HeldEntry> held,
     ChaosOrder chaos,
     long chaosDropped) {
-
-  /**
-   * @param lastHeardMillis time since the peer's last gossip; null if there was none since the
-   *     start
-   * @param gossipSent messages since the link was first dialled; the other counters start then too
-   */
-  public record PeerEntry(
-      String name,
-      String url,
-      boolean linkUp,
-      Long lastHeardMillis,
-      long gossipSent,
-      long recordsSent,
-      long gossipHeard,
-      long recordsHeard) {}
 
   /**
    * A call that is held back.
@@ -122,7 +107,7 @@ public record StatusPage(
         metrics.busy(),
         metrics.late(),
         links.size(),
-        peers.stream().map(StatusPage::entry).toList(),
+        List.copyOf(peers),
         executed(report.valueTimestamp()),
         metrics.answered(),
         metrics.p95Micros(),
@@ -153,19 +138,6 @@ public record StatusPage(
                         each.here(),
                         each.isAlternative()))
             .toList());
-  }
-
-  private static PeerEntry entry(PeerLinks.PeerState peer) {
-    Long lastHeard = peer.lastHeardMillis() < 0 ? null : peer.lastHeardMillis();
-    return new PeerEntry(
-        peer.name(),
-        peer.url(),
-        peer.isUp(),
-        lastHeard,
-        peer.gossipSent(),
-        peer.recordsSent(),
-        peer.gossipHeard(),
-        peer.recordsHeard());
   }
 
   /** The keys are member names, with the incarnation added if two members share a name. */

@@ -20,15 +20,7 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /** Sends the library's requests to peers through our {@link RpcClient}. Opens no port. */
-final class LinkRpc implements RaftServerRpc {
-  private final RpcType type;
-  private final RpcClient rpcClient;
-
-  LinkRpc(RpcType type, RpcClient rpcClient) {
-    this.type = type;
-    this.rpcClient = rpcClient;
-  }
-
+record LinkRpc(RpcType type, RpcClient rpcClient) implements RaftServerRpc {
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
     return RequestVoteReplyProto.parseFrom(

@@ -18,36 +18,21 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * Takes old entries off the disk and out of the library's cache, for an erasure (R29). The library
  * deletes only whole files, and closes a file only when it is full. So this fills the file with
  * commands that mean nothing. Used by one thread.
+ *
+ * @param files the directory of the log's segments
+ * @param fill proposes a {@link #FILLER}, unless one is under way
  */
-final class LogPurge {
+record LogPurge(
+    Path files,
+    RaftServer.Division division,
+    ForcedStateMachine machine,
+    VoterChanges voters,
+    Runnable fill) {
   /**
    * Small enough not to delay heartbeats. Not zeros, which {@link TornWrite} would take for sectors
    * that were never written.
    */
   static final ByteString FILLER = ByteString.copyFromUtf8(".".repeat(64 << 10));
-
-  private final Path files;
-  private final RaftServer.Division division;
-  private final ForcedStateMachine machine;
-  private final VoterChanges voters;
-  private final Runnable fill;
-
-  /**
-   * @param files the directory of the log's segments
-   * @param fill proposes a {@link #FILLER}, unless one is under way
-   */
-  LogPurge(
-      Path files,
-      RaftServer.Division division,
-      ForcedStateMachine machine,
-      VoterChanges voters,
-      Runnable fill) {
-    this.files = files;
-    this.division = division;
-    this.machine = machine;
-    this.voters = voters;
-    this.fill = fill;
-  }
 
   /** As {@link ForcedLog#forget}. */
   boolean forget(long index) throws IOException {

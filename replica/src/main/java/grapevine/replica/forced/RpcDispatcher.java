@@ -23,7 +23,6 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
-import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.slf4j.Logger;
@@ -111,7 +110,7 @@ final class RpcDispatcher {
         case VOTE -> {
           RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          RequestVoteReplyProto reply = protocol().requestVote(request);
+          RequestVoteReplyProto reply = server.requestVote(request);
           rpcClient.keepVote();
           answer(from, message, reply);
         }
@@ -120,7 +119,7 @@ final class RpcDispatcher {
           InstallSnapshotRequestProto request =
               InstallSnapshotRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          InstallSnapshotReplyProto reply = protocol().installSnapshot(request);
+          InstallSnapshotReplyProto reply = server.installSnapshot(request);
           if (reply.getResult() != InstallSnapshotResult.NOT_LEADER) {
             watch.heardLeader(System.nanoTime());
           }
@@ -130,7 +129,7 @@ final class RpcDispatcher {
           StartLeaderElectionRequestProto request =
               StartLeaderElectionRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          answer(from, message, protocol().startLeaderElection(request));
+          answer(from, message, server.startLeaderElection(request));
         }
         default -> throw new IllegalArgumentException("no request: " + message.kind());
       }
@@ -161,10 +160,6 @@ final class RpcDispatcher {
       watch.heardLeader(System.nanoTime());
     }
     answer(from, message, reply);
-  }
-
-  private RaftServerProtocol protocol() {
-    return server;
   }
 
   private void answer(MemberId to, ForcedMessage request, MessageLite reply) {

@@ -2,6 +2,7 @@ package grapevine.replica.forced;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -58,12 +59,7 @@ final class TornWrite {
   }
 
   private boolean isZero(int from, int to) {
-    for (int at = from; at < to; at++) {
-      if (bytes[at] != 0) {
-        return false;
-      }
-    }
-    return true;
+    return IntStream.range(from, to).allMatch(at -> bytes[at] == 0);
   }
 
   private boolean isCutShort() {

@@ -2,7 +2,6 @@ package grapevine.replica.input;
 
 import grapevine.replica.process.ReplicaConfiguration;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,10 +44,7 @@ public final class DiskSpace {
     return new DiskSpace(
         directory.toString(),
         configuration.diskReserveBytes(),
-        () -> {
-          FileStore store = Files.getFileStore(directory);
-          return store.getUsableSpace();
-        });
+        () -> Files.getFileStore(directory).getUsableSpace());
   }
 
   /** Whether new updates are to be refused. */

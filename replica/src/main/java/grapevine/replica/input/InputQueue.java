@@ -32,10 +32,6 @@ public final class InputQueue {
   private long bytes;
   private boolean isWoken;
 
-  public InputQueue(int entriesMax, long bytesMax, HostClock clock) {
-    this(entriesMax, bytesMax, CALL_WAIT_NANOS_MAX, clock);
-  }
-
   public InputQueue(int entriesMax, long bytesMax, long callWaitNanosMax, HostClock clock) {
     this.callWaitNanosMax = callWaitNanosMax;
     this.clock = clock;

@@ -2,7 +2,6 @@ package grapevine.replica.link;
 
 import grapevine.common.link.LinkMessage.FrontEndReport;
 import grapevine.common.release.ProcessRelease;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -49,9 +48,7 @@ public final class FrontEndDirectory {
 
   public synchronized List<FrontEndReport> current(long nowNanos) {
     forgetSilent(nowNanos);
-    List<FrontEndReport> reports = new ArrayList<>();
-    heard.values().forEach(entry -> reports.add(entry.report));
-    return reports;
+    return heard.values().stream().map(Heard::report).toList();
   }
 
   private void forgetSilent(long nowNanos) {

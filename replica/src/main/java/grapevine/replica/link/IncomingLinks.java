@@ -71,26 +71,22 @@ public final class IncomingLinks {
   }
 
   void sendToWatchers(LinkMessage message) {
-    for (IncomingLink connection : open) {
-      if (connection.isWatching()) {
-        connection.send(List.of(message));
-      }
-    }
+    send(message, IncomingLink::isWatching);
   }
 
   /** A new link gets no status before its first messages, which tell the feature level. */
   public void sendStatus(LinkMessage status) {
-    sendToFrontEnds(status, IncomingLink::isGreeted);
+    send(status, link -> !link.isPeer() && link.isGreeted());
   }
 
   /** Only to front ends that can read this message. */
   public void sendReleases(LinkMessage.Releases releases) {
-    sendToFrontEnds(releases, connection -> connection.level() >= LinkMessage.Releases.LEVEL);
+    send(releases, link -> !link.isPeer() && link.level() >= LinkMessage.Releases.LEVEL);
   }
 
-  private void sendToFrontEnds(LinkMessage message, Predicate<IncomingLink> isMeant) {
+  private void send(LinkMessage message, Predicate<IncomingLink> isMeant) {
     for (IncomingLink connection : open) {
-      if (!connection.isPeer() && isMeant.test(connection)) {
+      if (isMeant.test(connection)) {
         connection.send(List.of(message));
       }
     }

@@ -40,16 +40,16 @@ public final class PeerLinks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
 
   /**
-   * The state of a peer, as shown to the operator.
+   * The state of a peer, as {@code /status} shows it.
    *
-   * @param lastHeardMillis time since its last gossip, or -1 if there was none since the start
+   * @param lastHeardMillis time since its last gossip, or null if there was none since the start
    * @param gossipSent messages since this link was first dialled; the other counters start then too
    */
   public record PeerState(
       String name,
       String url,
-      boolean isUp,
-      long lastHeardMillis,
+      boolean linkUp,
+      Long lastHeardMillis,
       long gossipSent,
       long recordsSent,
       long gossipHeard,
@@ -184,7 +184,7 @@ public final class PeerLinks implements AutoCloseable {
 
   private boolean isHeard(String name) {
     return state(name)
-        .filter(peer -> peer.isUp() && peer.lastHeardMillis() >= 0)
+        .filter(peer -> peer.linkUp() && peer.lastHeardMillis() != null)
         .filter(peer -> peer.lastHeardMillis() < SILENCE_MILLIS)
         .isPresent();
   }
@@ -246,7 +246,7 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     PeerState state() {
-      long millis = heard != null ? (clock.nanos() - heardNanos) / 1_000_000 : -1;
+      Long millis = heard != null ? (clock.nanos() - heardNanos) / 1_000_000 : null;
       return new PeerState(
           name,
           "http://" + target,

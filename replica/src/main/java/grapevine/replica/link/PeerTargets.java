@@ -52,7 +52,7 @@ public final class PeerTargets {
     return address.host().equals("0.0.0.0") || address.host().equals("::");
   }
 
-  private static Member newer(Member one, Member other) {
+  public static Member newer(Member one, Member other) {
     if (one.isIn() != other.isIn()) {
       return one.isIn() ? one : other;
     }

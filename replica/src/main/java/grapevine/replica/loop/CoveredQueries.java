@@ -16,23 +16,11 @@ import java.util.function.Supplier;
  * only pass them on to the readers, but after the sync of whatever updates came with them. It still
  * gets every query that it might hold back or refuse. Thread-safe; never blocks.
  */
-public final class CoveredQueries {
-  private final Supplier<VectorTimestamp> committedValue;
-  private final CoreView view;
-  private final CallTracer tracer;
-  private final QueryReaders readers;
-
-  public CoveredQueries(
-      Supplier<VectorTimestamp> committedValue,
-      CoreView view,
-      CallTracer tracer,
-      QueryReaders readers) {
-    this.committedValue = committedValue;
-    this.view = view;
-    this.tracer = tracer;
-    this.readers = readers;
-  }
-
+public record CoveredQueries(
+    Supplier<VectorTimestamp> committedValue,
+    CoreView view,
+    CallTracer tracer,
+    QueryReaders readers) {
   /**
    * Returns false if the call is for the event loop.
    *

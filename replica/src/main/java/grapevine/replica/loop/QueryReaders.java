@@ -11,7 +11,6 @@ import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.input.CallTable;
 import grapevine.replica.input.Caller;
-import grapevine.replica.input.InputQueue;
 import grapevine.replica.process.Stopping;
 import grapevine.replica.status.ReplicaMetrics;
 import grapevine.replica.status.StatusGauge;
@@ -51,11 +50,6 @@ public final class QueryReaders implements AutoCloseable {
   private final StatusGauge gauge = new StatusGauge();
   private volatile Consumer<DamagedRecordException> onDamage = damage -> {};
   private volatile boolean isStopping;
-
-  public QueryReaders(
-      String name, Supplier<QueryReader> opener, ReplicaMetrics metrics, HostClock clock) {
-    this(name, opener, metrics, InputQueue.CALL_WAIT_NANOS_MAX, clock);
-  }
 
   public QueryReaders(
       String name,

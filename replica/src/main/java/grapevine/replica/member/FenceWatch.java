@@ -43,7 +43,7 @@ public final class FenceWatch {
 
   /** Returns the pause before the next call. */
   public Duration look() {
-    if (peers.states().stream().anyMatch(peer -> peer.lastHeardMillis() >= 0)) {
+    if (peers.states().stream().anyMatch(peer -> peer.lastHeardMillis() != null)) {
       return Scheduler.PacedJob.END;
     }
     for (Map.Entry<String, HostPort> peer : peers.targets().entrySet()) {

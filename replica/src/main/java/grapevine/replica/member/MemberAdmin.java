@@ -14,6 +14,7 @@ import grapevine.replica.forced.ForcedHost;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.PeerLinks;
+import grapevine.replica.link.PeerTargets;
 import grapevine.replica.photo.PhotoHandOver;
 import grapevine.replica.status.ReportedStatus;
 import java.time.Duration;
@@ -308,11 +309,7 @@ public final class MemberAdmin {
   private static Optional<Member> newest(ReplicaReport report, String name) {
     return report.members().stream()
         .filter(member -> member.id().name().equals(name))
-        .max(
-            (one, other) ->
-                one.isIn() != other.isIn()
-                    ? Boolean.compare(one.isIn(), other.isIn())
-                    : Long.compare(one.since(), other.since()));
+        .reduce(PeerTargets::newer);
   }
 
   private Object entry(Member member) {
@@ -337,7 +334,8 @@ public final class MemberAdmin {
       answer.refuse(503, "BUSY", "too many changes wait here: try again later");
       return;
     }
-    new Waiting(proposal, done, late, clock.nanos() + max.toNanos(), answer).look();
+    Change change = new Change(proposal, done, late, clock.nanos() + max.toNanos(), answer);
+    look(change, clock.nanos() - REPEAT_NANOS);
   }
 
   private void propose(ForcedCommand command) {
@@ -349,43 +347,29 @@ public final class MemberAdmin {
     var unused = executor.schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
-  private final class Waiting {
-    private final Runnable proposal;
-    private final Supplier<Optional<Object>> done;
-    private final Supplier<Refusal> late;
-    private final long deadlineNanos;
-    private final Answer answer;
-    private long proposedNanos = clock.nanos() - REPEAT_NANOS;
+  private record Change(
+      Runnable proposal,
+      Supplier<Optional<Object>> done,
+      Supplier<Refusal> late,
+      long deadlineNanos,
+      Answer answer) {}
 
-    Waiting(
-        Runnable proposal,
-        Supplier<Optional<Object>> done,
-        Supplier<Refusal> late,
-        long deadlineNanos,
-        Answer answer) {
-      this.proposal = proposal;
-      this.done = done;
-      this.late = late;
-      this.deadlineNanos = deadlineNanos;
-      this.answer = answer;
-    }
-
-    void look() {
-      Optional<Object> page = done.get();
-      if (page.isPresent()) {
-        waiting.decrementAndGet();
-        answer.give(page.get());
-      } else if (clock.nanos() - deadlineNanos >= 0) {
-        waiting.decrementAndGet();
-        Refusal refusal = late.get();
-        answer.refuse(refusal.status, refusal.code, refusal.detail);
-      } else {
-        if (clock.nanos() - proposedNanos >= REPEAT_NANOS) {
-          proposedNanos = clock.nanos();
-          proposal.run();
-        }
-        schedule(this::look, LOOK_MILLIS);
+  private void look(Change change, long proposedNanos) {
+    Optional<Object> page = change.done.get();
+    long nowNanos = clock.nanos();
+    if (page.isPresent()) {
+      waiting.decrementAndGet();
+      change.answer.give(page.get());
+    } else if (nowNanos - change.deadlineNanos >= 0) {
+      waiting.decrementAndGet();
+      Refusal refusal = change.late.get();
+      change.answer.refuse(refusal.status, refusal.code, refusal.detail);
+    } else {
+      boolean isDue = nowNanos - proposedNanos >= REPEAT_NANOS;
+      if (isDue) {
+        change.proposal.run();
       }
+      schedule(() -> look(change, isDue ? nowNanos : proposedNanos), LOOK_MILLIS);
     }
   }
 }

@@ -9,13 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Explains why the members cannot be changed as requested, and what to do. */
-final class MemberRefusals {
-  private final PeerLinks peers;
-
-  MemberRefusals(PeerLinks peers) {
-    this.peers = peers;
-  }
-
+record MemberRefusals(PeerLinks peers) {
   void nameTaken(Member holder, MemberAdmin.Answer answer) {
     String name = holder.id().name();
     if (holder.state() == Member.State.FENCED) {
@@ -119,7 +113,7 @@ final class MemberRefusals {
   }
 
   private boolean isUp(MemberId id) {
-    return peers.state(id.name()).map(PeerLinks.PeerState::isUp).orElse(false);
+    return peers.state(id.name()).map(PeerLinks.PeerState::linkUp).orElse(false);
   }
 
   private long executedBy(MemberId id) {

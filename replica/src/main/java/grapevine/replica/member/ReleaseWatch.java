@@ -135,7 +135,7 @@ public final class ReleaseWatch {
     List<String> taking =
         report.members().stream().filter(Member::isIn).map(each -> each.id().name()).toList();
     taking.stream()
-        .filter(name -> peers.state(name).filter(peer -> !peer.isUp()).isPresent())
+        .filter(name -> peers.state(name).filter(peer -> !peer.linkUp()).isPresent())
         .forEach(rise::gone);
     int knownToAll = rise.knownToAll(taking, nowMillis());
     bootstrap.look(knownToAll, agreed);

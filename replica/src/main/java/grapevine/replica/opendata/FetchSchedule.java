@@ -3,7 +3,6 @@ package grapevine.replica.opendata;
 import grapevine.common.Turns;
 import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.protocol.MemberId;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,7 @@ final class FetchSchedule {
    * @param there the members that are there, including this one
    */
   Optional<Want> due(MemberId me, List<MemberId> there, long nowMillis) {
-    forgetOld(nowMillis);
+    wants.values().removeIf(pending -> pending.sinceMillis <= nowMillis - AGE_MILLIS_MAX);
     return wants.entrySet().stream()
         .filter(entry -> isDue(entry.getKey(), entry.getValue(), me, there, nowMillis))
         .map(Map.Entry::getKey)
@@ -93,14 +92,5 @@ final class FetchSchedule {
 
   int size() {
     return wants.size();
-  }
-
-  private void forgetOld(long nowMillis) {
-    Iterator<Map.Entry<Want, Pending>> entries = wants.entrySet().iterator();
-    while (entries.hasNext()) {
-      if (entries.next().getValue().sinceMillis <= nowMillis - AGE_MILLIS_MAX) {
-        entries.remove();
-      }
-    }
   }
 }

@@ -42,7 +42,7 @@ public final class PhotoPeers {
   /** Former members too, while they run: a photo is checked, wherever it comes from. */
   List<URI> connected() {
     return links.states().stream()
-        .filter(PeerLinks.PeerState::isUp)
+        .filter(PeerLinks.PeerState::linkUp)
         .map(peer -> URI.create(peer.url()))
         .toList();
   }

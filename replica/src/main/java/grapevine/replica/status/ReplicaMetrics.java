@@ -139,11 +139,7 @@ public final class ReplicaMetrics implements WriteListener {
   public record Answered(long updates, long queries, long forced) {}
 
   private static long sum(Map<Outcome, Counter> counters) {
-    double sum = 0;
-    for (Counter counter : counters.values()) {
-      sum += counter.count();
-    }
-    return (long) sum;
+    return (long) counters.values().stream().mapToDouble(Counter::count).sum();
   }
 
   /** A call was refused on arrival. */

@@ -50,7 +50,7 @@ class ForcedHostTest {
   @TempDir private Path directory;
   private final VirtualTime time = new VirtualTime();
   private final Scheduler scheduler = time.scheduler();
-  private final InputQueue queue = new InputQueue(4, 1 << 20, time);
+  private final InputQueue queue = new InputQueue(4, 1 << 20, InputQueue.CALL_WAIT_NANOS_MAX, time);
   private final DiskSpace space = new DiskSpace("here", 0, () -> 1);
   private final PeerLinks peers =
       new PeerLinks(

@@ -17,11 +17,11 @@ class InputQueueTest {
 
   @Test
   void is_bounded_in_number_and_in_bytes() {
-    InputQueue few = new InputQueue(2, 1000, time);
+    InputQueue few = new InputQueue(2, 1000, InputQueue.CALL_WAIT_NANOS_MAX, time);
     assertThat(few.offer(arrival(1))).isTrue();
     assertThat(few.offer(arrival(2))).isTrue();
     assertThat(few.offer(arrival(3))).isFalse();
-    InputQueue small = new InputQueue(100, 1000, time);
+    InputQueue small = new InputQueue(100, 1000, InputQueue.CALL_WAIT_NANOS_MAX, time);
     assertThat(small.offer(arrival(700))).isTrue();
     assertThat(small.offer(arrival(400))).isFalse();
     assertThat(small.offer(arrival(300))).isTrue();
@@ -29,7 +29,7 @@ class InputQueueTest {
 
   @Test
   void what_is_taken_makes_room_and_comes_in_order() throws InterruptedException {
-    InputQueue queue = new InputQueue(3, 10, time);
+    InputQueue queue = new InputQueue(3, 10, InputQueue.CALL_WAIT_NANOS_MAX, time);
     List<QueuedInput> sent = List.of(arrival(1), arrival(2), arrival(3));
     sent.forEach(queue::offer);
     queue.takeInto(taken, 2, time.nanos());
@@ -41,7 +41,7 @@ class InputQueueTest {
   @Test
   void a_take_with_nothing_to_take_ends_at_its_deadline_or_when_woken()
       throws InterruptedException {
-    InputQueue queue = new InputQueue(3, 10, time);
+    InputQueue queue = new InputQueue(3, 10, InputQueue.CALL_WAIT_NANOS_MAX, time);
     assertThat(queue.takeInto(taken, 5, time.nanos())).isZero();
     queue.wake();
     queue.takeInto(taken, 5, Long.MAX_VALUE / 2 + time.nanos());
@@ -51,7 +51,7 @@ class InputQueueTest {
   /** A link that opened unnoticed would never carry gossip again. */
   @Test
   void a_full_queue_still_takes_what_happens_to_links() throws InterruptedException {
-    InputQueue full = new InputQueue(1, 10, time);
+    InputQueue full = new InputQueue(1, 10, InputQueue.CALL_WAIT_NANOS_MAX, time);
     assertThat(full.offer(arrival(10))).isTrue();
     assertThat(full.offer(arrival(1))).isFalse();
     full.add(new Input.Link("rm2", true), 0);
@@ -61,7 +61,7 @@ class InputQueueTest {
 
   @Test
   void what_peers_say_goes_before_the_calls() throws InterruptedException {
-    InputQueue queue = new InputQueue(10, 1000, time);
+    InputQueue queue = new InputQueue(10, 1000, InputQueue.CALL_WAIT_NANOS_MAX, time);
     queue.offer(call(0));
     queue.offer(arrival(1));
     queue.takeInto(taken, 2, time.nanos());
@@ -71,7 +71,7 @@ class InputQueueTest {
   /** However few they are: what stands so long only makes answers late. */
   @Test
   void no_call_is_taken_in_while_the_oldest_has_waited_too_long() throws InterruptedException {
-    InputQueue queue = new InputQueue(10, 1000, time);
+    InputQueue queue = new InputQueue(10, 1000, InputQueue.CALL_WAIT_NANOS_MAX, time);
     assertThat(queue.offer(call(2 * InputQueue.CALL_WAIT_NANOS_MAX))).isTrue();
     assertThat(queue.offer(call(0))).isFalse();
     assertThat(queue.offer(arrival(1))).isTrue();

@@ -7,6 +7,7 @@ import grapevine.common.time.VirtualTime;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.input.CallTable;
+import grapevine.replica.input.InputQueue;
 import grapevine.replica.status.ReplicaMetrics;
 import grapevine.replica.status.StatusGauge;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,12 @@ class QueryReadersTest {
 
   private final VirtualTime time = new VirtualTime();
   private final QueryReaders readers =
-      new QueryReaders("rm1", () -> null, new ReplicaMetrics(new ProcessMetrics(), time), time);
+      new QueryReaders(
+          "rm1",
+          () -> null,
+          new ReplicaMetrics(new ProcessMetrics(), time),
+          InputQueue.CALL_WAIT_NANOS_MAX,
+          time);
 
   @Test
   void a_full_queue_takes_no_more() {

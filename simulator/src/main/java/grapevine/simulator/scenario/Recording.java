@@ -10,25 +10,16 @@ import java.util.regex.Pattern;
 /**
  * Turns the commands and the output of a scenario into the steps of a diagram. The cluster records
  * messages between processes by itself, because their arrivals are not in the output.
+ *
+ * @param missingAt returns what the calls held by a replica manager wait for
  */
-final class Recording {
+record Recording(Recorder recorder, Function<String, String> missingAt) {
   private static final Pattern LINE = Pattern.compile("([\\w-]+)(?: -> ([\\w-]+))?: (.*)");
   private static final Pattern END = Pattern.compile("crashed|(ends|stops): .*");
 
   /** Commands that diagrams show as they are, because no process does them. */
   private static final List<String> SHOWN =
       List.of("cut", "heal", "partition", "link", "stall", "sync", "tick", "majority", "members");
-
-  private final Recorder recorder;
-  private final Function<String, String> missingAt;
-
-  /**
-   * @param missingAt returns what the calls held by a replica manager wait for
-   */
-  Recording(Recorder recorder, Function<String, String> missingAt) {
-    this.recorder = recorder;
-    this.missingAt = missingAt;
-  }
 
   void begin(Scenario.Block block) {
     recorder.hide(false);

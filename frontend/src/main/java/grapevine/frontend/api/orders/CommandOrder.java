@@ -80,9 +80,9 @@ record CommandOrder(CallHandler calls) {
     return switch (ruling.verdict()) {
       case LEGAL ->
           isDelayKnown(command, order)
-              ? unchanged(order, seen)
+              ? CompletableFuture.completedFuture(OrderApi.unchanged(seen))
               : make(call, command, found, ruling.by());
-      case ALREADY_DONE -> unchanged(order, seen);
+      case ALREADY_DONE -> CompletableFuture.completedFuture(OrderApi.unchanged(seen));
       case TOO_EARLY -> throw tooEarly(order, first(command.kind, ruling.by()));
       case ILLEGAL_MOVE -> throw refusal(ProblemCode.ILLEGAL_MOVE, order);
       case TOO_LATE_TO_CANCEL -> throw refusal(ProblemCode.TOO_LATE_TO_CANCEL, order);
@@ -129,11 +129,6 @@ record CommandOrder(CallHandler calls) {
   private static boolean isDelayKnown(Command command, Order order) {
     return command.kind == OrderCommandKind.DELAY
         && Rfc3339.ofMillis(command.body.readyAtMillis()).equals(order.readyAt());
-  }
-
-  private static CompletableFuture<Reply> unchanged(Order order, Seen<OrderQuery.FoundOrder> seen) {
-    return CompletableFuture.completedFuture(
-        Reply.json(200, ShownOrder.of(order, seen.durability())));
   }
 
   private CompletableFuture<Reply> make(

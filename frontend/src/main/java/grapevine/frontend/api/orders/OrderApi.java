@@ -56,6 +56,10 @@ public final class OrderApi {
             seen -> Reply.json(200, ShownOrder.changed(seen.answer().order(), seen.durability())));
   }
 
+  public static Reply unchanged(ClusterCall.Seen<OrderQuery.FoundOrder> seen) {
+    return Reply.json(200, ShownOrder.of(seen.answer().order(), seen.durability()));
+  }
+
   private CompletableFuture<Reply> order(ClusterCall call) {
     return call.ask(query(call), bodies).thenApply(body -> Reply.of(200, "application/json", body));
   }

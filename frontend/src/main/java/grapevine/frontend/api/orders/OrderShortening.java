@@ -2,7 +2,6 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
-import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -52,8 +51,7 @@ final class OrderShortening {
 
   static CompletableFuture<Reply> answer(ClusterCall call) {
     Body body = call.body(Body.class);
-    OrderQuery.GetOrder order =
-        new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer());
+    OrderQuery.GetOrder order = OrderApi.query(call);
     return ReadRetry.ask(call, order, found -> found.exactStatus() == OrderStatus.PLACED)
         .thenCompose(seen -> shorten(call, body, seen));
   }
@@ -69,8 +67,7 @@ final class OrderShortening {
     requireLines(body, order);
     Order after = order.withLeft(body.left());
     if (after.lines().equals(order.lines())) {
-      return CompletableFuture.completedFuture(
-          Reply.json(200, ShownOrder.of(order, seen.durability())));
+      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
     }
     if (isCorrection) {
       new CommandBody(body, body.reason(), null).requireReason();

@@ -31,18 +31,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>Everything is checked between the two steps (R6b), except limited portions and vouchers. Those
  * are checked in the forced sequence.
  */
-public final class PlaceOrderApi {
+public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
   private static final String REPLAYED = "Idempotent-Replayed";
-
-  private final CallHandler calls;
-  private final OpenDataQueries openData;
-  private final QuoteCache quotes;
-
-  PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
-    this.calls = calls;
-    this.openData = openData;
-    this.quotes = quotes;
-  }
 
   CompletableFuture<Reply> answer(ClusterCall call) {
     OrderRequest request = call.body(OrderRequest.class);

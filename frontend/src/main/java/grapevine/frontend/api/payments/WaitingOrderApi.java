@@ -13,7 +13,6 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
@@ -63,7 +62,7 @@ final class WaitingOrderApi {
       ClusterCall call, AtDoor body, Seen<OrderQuery.FoundOrder> seen) {
     Order order = seen.answer().order();
     if (order.payment() != null && order.payment().method() == body.method()) {
-      return CompletableFuture.completedFuture(unchanged(seen));
+      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
     }
     if (seen.answer().exactStatus() != OrderStatus.AWAITING_PAYMENT) {
       throw Problem.of(ProblemCode.ILLEGAL_MOVE, whyTooLate(seen.answer()))
@@ -102,9 +101,9 @@ final class WaitingOrderApi {
                       : 0;
               boolean isAsked = count == 1 && holds.isAsked(order.id());
               return count == 0 || count > CHECKS_MAX || isAsked
-                  ? CompletableFuture.completedFuture(unchanged(seen))
+                  ? CompletableFuture.completedFuture(OrderApi.unchanged(seen))
                   : StripeEventApi.askProvider(call, order.id(), "check/" + span + "/" + count)
-                      .thenApply(asked -> unchanged(seen));
+                      .thenApply(asked -> OrderApi.unchanged(seen));
             });
   }
 
@@ -117,9 +116,5 @@ final class WaitingOrderApi {
               }
               return seen;
             });
-  }
-
-  private static Reply unchanged(Seen<OrderQuery.FoundOrder> seen) {
-    return Reply.json(200, ShownOrder.of(seen.answer().order(), seen.durability()));
   }
 }

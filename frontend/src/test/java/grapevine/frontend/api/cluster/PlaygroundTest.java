@@ -13,6 +13,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.Access;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.accounts.Role;
+import grapevine.stripe.StripeEvents;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ class PlaygroundTest {
 
   @RegisterExtension
   final RunningFrontEnd frontEnd =
-      new RunningFrontEnd(new Access(Optional.empty(), List.of(), true));
+      new RunningFrontEnd(new Access(Optional.empty(), List.of(), true, StripeEvents.NONE));
 
   private final FakeReplicaPort port = new FakeReplicaPort();
 

@@ -25,15 +25,8 @@ import java.util.TreeMap;
  * Starts a new cluster from a backup. Its replica managers have new identities, and nobody will
  * ever make records under the old ones again. So all records in the backup are executed, nothing is
  * left to gossip, and all members begin with the same state.
- *
- * @param executed how many logged records the backup's replica manager had not executed yet
- * @param incomplete how many of those records depend on something that the backup does not contain.
- *     They are executed anyway, because what they wait for is lost everywhere, and the state does
- *     not depend on the order of execution
- * @param digest the digest of the state. It must be the same on all machines of the new cluster
  */
-public record NewCluster(
-    Path prepared, int executed, int incomplete, Repeated repeated, long digest, boolean isClean) {
+public final class NewCluster {
   /**
    * F begins at the next multiple of this. Tokens may refer to forced commands that were committed
    * after the backup and are lost. New commands get higher numbers, so they are not mistaken for
@@ -41,8 +34,23 @@ public record NewCluster(
    */
   static final long FORCED_STEP = 1_000_000_000;
 
+  private final Path prepared;
+  private final int executed;
+  private final int incomplete;
+  private final Repeated repeated;
+  private final long digest;
+  private boolean isClean;
+
   /** The erasures that the restore has done, and the orders that they have erased. */
   public record Repeated(int erasures, long orders) {}
+
+  private NewCluster(Path prepared, int executed, int incomplete, Repeated repeated, long digest) {
+    this.prepared = prepared;
+    this.executed = executed;
+    this.incomplete = incomplete;
+    this.repeated = repeated;
+    this.digest = digest;
+  }
 
   /** Without a list of erasures. */
   public static NewCluster prepare(Path backup, Path prepared) throws IOException {
@@ -68,18 +76,35 @@ public record NewCluster(
         purge(prepared, connection, cluster.repeated.erasures() > 0);
         connection.gather();
       }
-      boolean isClean = gaps.clearAll();
-      return new NewCluster(
-          prepared,
-          cluster.executed,
-          cluster.incomplete,
-          cluster.repeated,
-          cluster.digest,
-          isClean);
+      cluster.isClean = gaps.clearAll();
+      return cluster;
     } catch (RuntimeException e) {
       DatabaseFile.delete(prepared);
       throw e;
     }
+  }
+
+  /** How many logged records the backup's replica manager had not executed yet. */
+  public int executed() {
+    return executed;
+  }
+
+  /**
+   * How many of those records depend on something that the backup does not contain. They are
+   * executed anyway, because what they wait for is lost everywhere, and the state does not depend
+   * on the order of execution.
+   */
+  public int incomplete() {
+    return incomplete;
+  }
+
+  public Repeated repeated() {
+    return repeated;
+  }
+
+  /** The digest of the state. It must be the same on all machines of the new cluster. */
+  public long digest() {
+    return digest;
   }
 
   /**
@@ -201,7 +226,7 @@ public record NewCluster(
     tables.write(connection);
     connection.commit();
     Repeated repeated = new Repeated(erasures.erasures(), erasures.orders());
-    return new NewCluster(prepared, unexecuted.size(), incomplete, repeated, value.digest(), false);
+    return new NewCluster(prepared, unexecuted.size(), incomplete, repeated, value.digest());
   }
 
   private static boolean isCovered(Token prev, VectorTimestamp all, OrderingState value) {

@@ -5,18 +5,28 @@ package grapevine.database;
  * block or throw.
  */
 public interface WriteListener {
-  WriteListener NONE = new WriteListener() {};
+  WriteListener NONE =
+      new WriteListener() {
+        @Override
+        public void committed(long tookNanos, int records) {}
+
+        @Override
+        public void tablesWritten(long tookNanos, int rows) {}
+
+        @Override
+        public void repaired(int operations, boolean isLogRewritten) {}
+      };
 
   /**
    * Everything since the last commit is on the disk.
    *
    * @param records the number of records appended to the log
    */
-  default void committed(long tookNanos, int records) {}
+  void committed(long tookNanos, int records);
 
   /** The tables of the value were written, in the commit that is reported next. */
-  default void tablesWritten(long tookNanos, int rows) {}
+  void tablesWritten(long tookNanos, int rows);
 
   /** The repairs in the commit that is reported next. Usually there are none. */
-  default void repaired(int operations, boolean isLogRewritten) {}
+  void repaired(int operations, boolean isLogRewritten);
 }

@@ -4,12 +4,19 @@ import grapevine.common.link.LinkMessage;
 
 /** Receives replica managers' messages about changes, on the loop's thread. Must not block. */
 public interface ChangeObserver {
-  ChangeObserver NONE = changes -> {};
+  ChangeObserver NONE =
+      new ChangeObserver() {
+        @Override
+        public int count() {
+          return 0;
+        }
+
+        @Override
+        public void changed(LinkMessage.Changes changes) {}
+      };
 
   /** How many streams are open. Without any, replica managers send no such messages. */
-  default int count() {
-    return 0;
-  }
+  int count();
 
   void changed(LinkMessage.Changes changes);
 }

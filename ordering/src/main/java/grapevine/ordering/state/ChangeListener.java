@@ -8,12 +8,19 @@ import java.util.List;
  * block or throw.
  */
 public interface ChangeListener {
-  ChangeListener NONE = (keys, value) -> {};
+  ChangeListener NONE =
+      new ChangeListener() {
+        @Override
+        public boolean isListening() {
+          return false;
+        }
+
+        @Override
+        public void changed(List<Long> keys, VectorTimestamp value) {}
+      };
 
   /** Called for each row, to skip the work if nobody is listening. */
-  default boolean isListening() {
-    return false;
-  }
+  boolean isListening();
 
   /**
    * @param keys the first half of the call id, the subject and the audience of every row that is

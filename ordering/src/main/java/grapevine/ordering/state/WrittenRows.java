@@ -6,42 +6,73 @@ import java.util.Optional;
 
 /** The rows that were written to the tables. */
 public interface WrittenRows {
-  /** Tables without rows. */
-  WrittenRows NONE = () -> 0;
+  WrittenRows NONE = new None();
 
   /** The sequence number of the last row written so far. */
   long sequence();
 
-  default Optional<OperationRow> find(CallId callId) {
-    return Optional.empty();
-  }
+  Optional<OperationRow> find(CallId callId);
 
-  default List<OperationRow> ofSubject(long subject, OperationKind kind) {
-    return List.of();
-  }
+  List<OperationRow> ofSubject(long subject, OperationKind kind);
 
   /** An order, if it is there, and its events. */
-  default List<OperationRow> orderAndEvents(CallId order) {
-    return List.of();
-  }
+  List<OperationRow> orderAndEvents(CallId order);
 
   /** The rows that come after {@code after}, the newest first. */
-  default List<OperationRow> newest(
-      RowIndex index, long key, OperationKind kind, ListCursor after, long limit) {
-    return List.of();
-  }
+  List<OperationRow> newest(
+      RowIndex index, long key, OperationKind kind, ListCursor after, long limit);
 
-  default boolean isAny(RowIndex index, long key) {
-    return false;
-  }
+  boolean isAny(RowIndex index, long key);
 
   /** The first orders in this part of a list of open work. */
-  default List<Listing> listed(ListRange range, long limit) {
-    return List.of();
-  }
+  List<Listing> listed(ListRange range, long limit);
 
   /** The rows of these kinds, in the sequence in which they were executed. */
-  default List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
-    return List.of();
+  List<OperationRow> between(long after, long upTo, List<OperationKind> kinds);
+
+  /** Tables without rows. */
+  final class None implements WrittenRows {
+    private None() {}
+
+    @Override
+    public long sequence() {
+      return 0;
+    }
+
+    @Override
+    public Optional<OperationRow> find(CallId callId) {
+      return Optional.empty();
+    }
+
+    @Override
+    public List<OperationRow> ofSubject(long subject, OperationKind kind) {
+      return List.of();
+    }
+
+    @Override
+    public List<OperationRow> orderAndEvents(CallId order) {
+      return List.of();
+    }
+
+    @Override
+    public List<OperationRow> newest(
+        RowIndex index, long key, OperationKind kind, ListCursor after, long limit) {
+      return List.of();
+    }
+
+    @Override
+    public boolean isAny(RowIndex index, long key) {
+      return false;
+    }
+
+    @Override
+    public List<Listing> listed(ListRange range, long limit) {
+      return List.of();
+    }
+
+    @Override
+    public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
+      return List.of();
+    }
   }
 }

@@ -31,7 +31,7 @@ public record ChangeSettings(
     }
   }
 
-  /** Leaves online payments as they are, too. */
+  /** Leaves online payments, the public address, mail and retention as they are. */
   public ChangeSettings(
       Settings.Business business,
       ServiceFee serviceFee,

@@ -49,6 +49,7 @@ final class Selection {
    */
   List<Listing> causes(OutboxInput.Listed listed, Predicate<Listing> mayAdvance) {
     long now = listed.nowMillis();
+    long wait = waitMillis(listed);
     Map<Long, Integer> ofList = new HashMap<>();
     Deque<Listing> mine = new ArrayDeque<>();
     for (int i = listed.causes().size() - 1; i >= 0; i--) {
@@ -59,7 +60,7 @@ final class Selection {
       long patience = hasCursor ? 2 * settings.saveMillis() : 0;
       if (ofList.getOrDefault(entry.list(), 0) < OF_CAUSE_MAX
           && !isJustAsked(entry, now, waited)
-          && hasCome(listed, Math.max(0, waited - patience))
+          && Math.max(0, waited - patience) >= wait
           && (!hasCursor || mayAdvance.test(entry))) {
         ofList.merge(entry.list(), 1, Integer::sum);
         askedAtMillis.put(entry, now);
@@ -88,9 +89,10 @@ final class Selection {
         mine.add(entry);
       }
     }
+    long wait = waitMillis(listed);
     for (ActionEntry entry : listed.wanted()) {
       long waited = listed.nowMillis() - entry.dueAtMillis();
-      if (mayTake.test(entry) && room.isFreeFor(entry) && hasCome(listed, waited)) {
+      if (mayTake.test(entry) && room.isFreeFor(entry) && waited >= wait) {
         room.add(entry);
         mine.add(entry);
       }
@@ -110,7 +112,7 @@ final class Selection {
     } else {
       overdue = Math.max(overdue, waited(entry.listing(), now) - settings.takeOverMillis());
     }
-    return overdue >= 0 && hasCome(listed, overdue);
+    return overdue >= 0 && overdue >= waitMillis(listed);
   }
 
   /** A clock that is set back begins the wait again. */
@@ -123,7 +125,8 @@ final class Selection {
     return listed.there().stream().filter(other -> other.name().compareTo(me.name()) < 0).count();
   }
 
-  private boolean hasCome(OutboxInput.Listed listed, long waitedMillis) {
-    return waitedMillis >= rank(listed) * settings.graceMillis();
+  /** How long this member leaves work to those before it. */
+  private long waitMillis(OutboxInput.Listed listed) {
+    return rank(listed) * settings.graceMillis();
   }
 }

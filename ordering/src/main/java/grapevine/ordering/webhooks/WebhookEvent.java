@@ -4,7 +4,6 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.outbox.Task;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Something that has happened.
@@ -50,7 +49,6 @@ public record WebhookEvent(long mark, EventType type, long atMillis) {
   }
 
   private static String idOf(String parts) {
-    byte[] bytes = parts.getBytes(StandardCharsets.UTF_8);
-    return "msg_" + Hash128.of("grapevine/webhook-delivery/1", bytes).base32();
+    return "msg_" + Hash128.ofText("grapevine/webhook-delivery/1", parts).base32();
   }
 }

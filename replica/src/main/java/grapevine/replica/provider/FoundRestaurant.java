@@ -23,7 +23,6 @@ public record FoundRestaurant(
     List<Long> fhrsIds) {
   public FoundRestaurant {
     cuisines = List.copyOf(cuisines);
-
     fhrsIds = List.copyOf(fhrsIds);
   }
 

@@ -1,5 +1,5 @@
 (() => {
-// Builds elements without markup, so that names of processes are never read as HTML.
+// Builds DOM elements without parsing markup, so that process names are never interpreted as HTML.
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -37,8 +37,8 @@ function plural(count, one, many = `${one}s`) {
 }
 
 const isMotionReduced = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
-// Draws a space-time diagram: a line for each process, with time going to the right, and an arrow for each message.
-// All steps stand at the same distance, however much time passed between them.
+// Draws a space-time diagram: a line for each process, with time running to the right, and an arrow for each message. Steps are
+// evenly spaced, however much time passed between them.
 
 
 const STEP_WIDTH = 34;
@@ -240,7 +240,7 @@ function sentenceOf(step) {
     default: return `${step.at}: ${text}`;
   }
 }
-// Plays a space-time diagram: step by step, backwards and forwards, with one update lit if the reader wants that.
+// Plays a space-time diagram step by step, forwards or backwards, and can highlight the steps of one update.
 
 
 const STEP_MILLIS = 700;
@@ -270,7 +270,7 @@ class Player {
       el('div', {class: 'controls'},
         el('button', {type: 'button', onclick: () => this.goTo(this.#now - 1)}, 'Back'), this.#play,
         el('button', {type: 'button', onclick: () => this.goTo(this.#now + 1)}, 'Next'), this.#place,
-        el('label', {}, 'Light ', this.#lit)),
+        el('label', {}, 'Highlight ', this.#lit)),
       this.#all);
     this.#all.addEventListener('toggle', () => this.#listAll());
     new ResizeObserver(() => this.#draw()).observe(drawing);

@@ -1,4 +1,4 @@
-// The live view. It receives frames from one front end and draws the selected one.
+// The live cluster page. It receives snapshots of the cluster ("frames") from one front end and draws the selected one.
 
 import {Actions} from './cluster/actions.js';
 import {Cards} from './cluster/cards.js';
@@ -103,7 +103,7 @@ function showSteps(diagram, arrived) {
 async function placeOrder() {
   try {
     const order = await orders.place();
-    say($('order-result'), `${order.name} is on ${order.durability === 1 ? 'one disk' : `${order.durability} disks`}, after ${order.millis} ms. Its id is ${order.id}`);
+    say($('order-result'), `${order.name} is on ${order.durability === 1 ? 'one disk' : `${order.durability} disks`}, after ${order.millis} ms. Its ID is ${order.id}`);
   } catch (refused) {
     say($('order-result'), refused.message);
   }
@@ -138,7 +138,7 @@ function reportLoss() {
   const isLost = performance.now() - heardAt > LOST_MILLIS;
   $('connection').hidden = !isLost;
   if (isLost) {
-    say($('connection'), `This page's front end has not answered for ${seconds} s, so this view is out of date. Retrying. You can also open /cluster at another front end.`);
+    say($('connection'), `This page's front end has not answered for ${seconds} s, so this view is out of date. Retrying. You can also open /cluster on a different front end.`);
   }
 }
 

@@ -1,4 +1,4 @@
-// The couriers' page.
+// The entry script of the courier's page: login, available deliveries and delivery history.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {waitingView} from './deliveries/approval.js';
@@ -18,8 +18,8 @@ async function loginView({again}) {
   const me = account();
   return [
     h('h1', {}, 'Courier'), whoIsIn(again),
-    me && notice('warn', h('p', {}, `${me.name} is not a courier. Log in with a courier's account, or sign up for one.`)),
-    h('p', {class: 'soft'}, 'If a restaurant has sent you a link, open that. Otherwise sign up here: you may then have to wait for an approval.'),
+    me && notice('warn', h('p', {}, `${me.name} is not a courier. Log in with a courier account, or sign up for one.`)),
+    h('p', {class: 'soft'}, 'If a restaurant has sent you a link, use that link. Otherwise, sign up here. You may need to wait for approval.'),
     loginForm({role: 'COURIER', done: again}),
   ];
 }

@@ -1,4 +1,4 @@
-// The customer's page: its views, and the header above them.
+// The entry script of the customer's page: its views and its header.
 
 import {basketCount, basketNow, onBasket} from './orders/basket.js';
 import {isOpenOrder} from './orders/placing.js';
@@ -31,7 +31,7 @@ const loadAll = () => Object.values(LATER).forEach(load => load().catch(() => {}
 
 const later = name => async context => {
   const view = await LATER[name]().catch(() => {
-    throw new Problem('NO_ANSWER', 'This page did not load completely. Check your connection, and reload the page.');
+    throw new Problem('NO_ANSWER', 'This page did not load fully. Check your connection and reload the page.');
   });
   return view(context);
 };

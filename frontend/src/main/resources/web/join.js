@@ -1,4 +1,5 @@
-// The page of the links that work once: /join#SECRET. It does what the link allows, logs in, and leads to the work.
+// The page for single-use links (/join#SECRET): invitations and password resets. It redeems the link, logs the user in and
+// opens the page for their role.
 
 import {saving} from './restaurants/kitchen-form.js';
 import {account, ask, get, logIn, logOut, post} from './shared/api.js';
@@ -12,9 +13,9 @@ import {address, start} from './shared/router.js';
 const main = document.getElementById('main');
 const PAGES = {OPERATOR: '/office', RESTAURANT: '/kitchen', COURIER: '/courier'};
 const JOBS = {
-  MANAGER: 'You are invited as a manager. You take orders, change the menu and the hours, and see the takings.',
-  COOK: 'You are invited as a cook. You take orders, and say what has run out.',
-  DRIVER: 'You are invited as a driver. You deliver this restaurant’s orders.',
+  MANAGER: 'You have been invited as a manager. You can take orders, change the menu and the hours, and see the takings.',
+  COOK: 'You have been invited as a cook. You can take orders and mark dishes as sold out.',
+  DRIVER: 'You have been invited as a driver. You can deliver this restaurant’s orders.',
 };
 
 async function joinView({leaving}) {
@@ -31,7 +32,7 @@ async function joinView({leaving}) {
   const me = account();
   return [
     h('h1', {}, title), h('p', {}, text),
-    h('p', {class: 'soft'}, `This link works once. It ends: ${when(link.expiresAt)}.`),
+    h('p', {class: 'soft'}, `This link can be used once. Expires: ${when(link.expiresAt)}.`),
     me && suits(link, me.role) && asLoggedIn(secret, link, me),
     withPassword(secret, link, me),
     !me && suits(link, link.job ? 'COURIER' : 'RESTAURANT') && withLogin(secret, link),
@@ -52,8 +53,8 @@ async function looked(secret, signal) {
 
 const gone = secret => [
   h('h1', {}, 'This link does not work'),
-  notice('warn', h('p', {}, secret ? 'It has been used, has ended, or was not copied whole. Ask the sender for a new one.'
-    : 'The end of the link is missing. Copy all of it, with the # and what follows.')),
+  notice('warn', h('p', {}, secret ? 'It has already been used, has expired, or was not copied in full. Ask the sender for a new one.'
+    : 'The end of the link is missing. Copy the whole link, including the # and everything after it.')),
   h('p', {}, 'If you have used it yourself, log in: ', h('a', {href: `/${address('account')}`}, 'your account'), ', ', h('a', {href: '/kitchen'}, 'kitchen'), ', ',
     h('a', {href: '/courier'}, 'deliveries'), ' or ', h('a', {href: '/office'}, 'office'), '.'),
 ];
@@ -61,11 +62,11 @@ const gone = secret => [
 function welcome({purpose, job, restaurantName, account: name}) {
   const restaurant = restaurantName && typed(restaurantName);
   switch (purpose) {
-    case 'SET_UP': return ['Set up Grapevine', 'First make your own account. It is the first operator’s, and can change everything here.'];
+    case 'SET_UP': return ['Set up Grapevine', 'First, create your account. You will be the first operator, with full access to this site.'];
     case 'OPERATOR': return ['Become an operator', 'Operators help customers, approve couriers, invite owners and change the settings.'];
-    case 'OWNER': return restaurant ? [`Run ${restaurant}`, 'You are invited as its owner.'] : ['Open your restaurant', 'First make your account. Then you enter the restaurant.'];
+    case 'OWNER': return restaurant ? [`Run ${restaurant}`, 'You have been invited as its owner.'] : ['Open your restaurant', 'First create your account, then add your restaurant.'];
     case 'STAFF': return [`Join ${restaurant}`, JOBS[job]];
-    default: return ['Choose a new password', `This is for the account ${typed(name)}. It is then logged out on all other devices.`];
+    default: return ['Choose a new password', `This is for the account ${typed(name)}. You will be logged out on all other devices.`];
   }
 }
 
@@ -79,12 +80,12 @@ const asLoggedIn = (secret, link, me) => saving({
     await post('/v1/links/use', body, {key});
     location.replace(await work(link));
   },
-}, h('h2', {}, 'With the account that is logged in'));
+}, h('h2', {}, 'Use your current account'));
 
 function withLogin(secret, link) {
-  const name = field('Your name', {id: 'known-name', required: true, autocomplete: 'username'});
+  const name = field('Your username', {id: 'known-name', required: true, autocomplete: 'username'});
   const password = field('Your password', {id: 'known-password', type: 'password', required: true, autocomplete: 'current-password'});
-  return h('details', {id: 'known'}, h('summary', {}, 'I have an account already'), saving({
+  return h('details', {id: 'known'}, h('summary', {}, 'I already have an account'), saving({
     id: 'login', label: 'Log in and join', read: () => ({name: name.input.value.trim(), password: password.input.value}),
     save: async (login, key) => {
       await logIn(login.name, login.password);
@@ -98,19 +99,19 @@ function withLogin(secret, link) {
 function withPassword(secret, link, me) {
   const isReset = link.purpose === 'RESET';
   // A reset shows the name too, so that password managers know whose password it is.
-  const name = field('Name', {id: 'name', name: 'name', required: true, autocomplete: 'username', value: link.account, readonly: isReset},
-    isReset ? '' : 'You log in with it.');
+  const name = field('Username', {id: 'name', name: 'name', required: true, autocomplete: 'username', value: link.account, readonly: isReset},
+    isReset ? '' : 'You will use this to log in.');
   const password = field(isReset ? 'New password' : 'Password', {id: 'password', name: 'password', type: 'password', required: true, autocomplete: 'new-password'},
-    'At least 8 characters. A few words make a good one.');
+    'At least 8 characters. A few words together make a good password.');
   return saving({
-    id: 'join', label: isReset ? 'Save the password' : 'Make my account', fields: () => ({'/name': name, '/password': password}),
+    id: 'join', label: isReset ? 'Save password' : 'Create account', fields: () => ({'/name': name, '/password': password}),
     read: () => ({secret, password: password.input.value, ...(!isReset && {name: name.input.value.trim()})}),
     save: async (body, key) => {
       await post('/v1/links/use', body, {key});
       await enter(link, body.name ?? link.account, body.password);
     },
-  }, !isReset && h('h2', {}, 'A new account'), name, password, !isReset && privacyLink(),
-  me && me.name !== link.account && h('p', {class: 'hint'}, `This logs ${typed(me.name)} out in this browser.`));
+  }, !isReset && h('h2', {}, 'Create an account'), name, password, !isReset && privacyLink(),
+  me && me.name !== link.account && h('p', {class: 'hint'}, `This will log ${typed(me.name)} out in this browser.`));
 }
 
 /** The link is used up by now, so a failure must not lead back to its form. */
@@ -121,7 +122,7 @@ async function enter(link, name, password) {
     await logIn(name, password);
     location.replace(await work(link));
   } catch (problem) {
-    fill(main, h('h1', {}, 'Your account is ready'), notice('warn', h('p', {}, `But you are not logged in yet. ${problem.message}`)),
+    fill(main, h('h1', {}, 'Your account is ready'), notice('warn', h('p', {}, `You are not logged in yet. ${problem.message}`)),
       h('p', {}, h('a', {href: pageOf(link) ?? `/${address('account')}`}, `Log in as ${typed(name)}`)));
   }
 }

@@ -1,4 +1,4 @@
-// The restaurants' page: login, choice of the restaurant, and those of its views that the account may use.
+// The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {startAccepting} from './orders/kitchen-accept.js';
@@ -52,7 +52,7 @@ const VIEWS = new Map([
   ['vat', {tab: 'VAT', needs: 'MANAGE', show: vatView}],
   ['staff', {tab: 'Staff', needs: 'OWN', show: staffView}],
   ['webhooks', {tab: 'Webhooks', needs: 'OWN', show: webhooksView}],
-  ['ledger', {tab: 'Past', needs: 'COOK', show: ledgerView}],
+  ['ledger', {tab: 'History', needs: 'COOK', show: ledgerView}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
@@ -65,7 +65,7 @@ async function startView({name, again, leaving}) {
   if (!me) {
     return [
       h('h1', {}, 'Kitchen'),
-      h('p', {class: 'soft'}, 'Owners get their account by a link from the operator, and staff by a link from the owner.'),
+      h('p', {class: 'soft'}, 'To create an account, owners need an invitation link from the operator, and staff need one from the owner.'),
       loginForm({canSignUp: false, done: name === 'account' ? () => go('#/') : again}),
     ];
   }
@@ -77,31 +77,31 @@ async function startView({name, again, leaving}) {
     return null;
   }
   return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again),
-    me.role === 'OPERATOR' && (isOnlyOne ? h('p', {}, toOffice()) : [h('h2', {}, 'As an operator'), byId()])];
+    me.role === 'OPERATOR' && (isOnlyOne ? h('p', {}, toOffice()) : [h('h2', {}, 'Operator access'), byId()])];
 }
 
 /** Without an answer, the user chooses the restaurant as in a marketplace. */
 const runsOneRestaurant = () => get('/v1/settings').then(({business}) => business === 'ONE_RESTAURANT', () => false);
 
-const toOffice = () => h('a', {href: '/office'}, 'To the office');
+const toOffice = () => h('a', {href: '/office'}, 'Go to the office');
 
 const mayOpen = () => account()?.role === 'RESTAURANT';
 
 const restaurants = all => [
   h('ul', {class: 'plain', id: 'restaurants'}, all.map(each => h('li', {class: 'panel'},
     h('h2', {}, h('a', {href: address('inbox', each.id)}, each.name)),
-    h('p', {class: 'soft'}, each.openNow ? 'Open' : openingOf(each), jobAt(each.id) && ` · Your job: ${word(jobAt(each.id))}`)))),
+    h('p', {class: 'soft'}, each.openNow ? 'Open' : openingOf(each), jobAt(each.id) && ` · Your role: ${word(jobAt(each.id))}`)))),
   mayOpen() && h('p', {}, h('a', {href: address('open')}, 'Open another restaurant')),
 ];
 
 function none(me, again) {
   if (mayOpen()) {
     return [notice('info', h('p', {}, 'Your account has no restaurant yet. Do you want to open one?'),
-      h('p', {}, 'If yours is on Grapevine already, ask an operator to assign it to you.')), openingForm()];
+      h('p', {}, 'If your restaurant is already on Grapevine, ask an operator to assign it to you.')), openingForm()];
   }
   return me.role !== 'OPERATOR' && [
-    notice('warn', h('p', {}, `${me.name} works in no kitchen. Ask the owner for a link, or log in with another account.`),
-      drivesFor().length > 0 && h('p', {}, 'Drivers find their work on ', h('a', {href: '/courier'}, 'the page for deliveries'), '.')),
+    notice('warn', h('p', {}, `${me.name} is not on the staff of any restaurant. Ask the owner for an invitation link, or log in with a different account.`),
+      drivesFor().length > 0 && h('p', {}, 'Drivers can find their orders on ', h('a', {href: '/courier'}, 'the deliveries page'), '.')),
     loginForm({canSignUp: false, done: again}),
   ];
 }
@@ -120,7 +120,7 @@ async function known(id) {
 
 /** Operators can open any restaurant by its id. */
 function byId() {
-  const id = field('Restaurant', {id: 'restaurant', required: true, autocomplete: 'off'}, 'Its id, like dh1-3le-burger');
+  const id = field('Restaurant', {id: 'restaurant', required: true, autocomplete: 'off'}, 'The restaurant ID, such as dh1-3le-burger');
   return h('form', {class: 'panel login', onsubmit: submitted(() => go(address('inbox', id.input.value.trim())))},
     id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'), toOffice()));
 }
@@ -165,14 +165,14 @@ const permitted = ({needs, show}) => loggedIn(async context => {
 
 function notPermitted({id, hasWorked}, {again}) {
   if (may('COOK', id)) {
-    return [h('h1', {}, 'Not part of your job'),
-      notice('warn', h('p', {}, `Your job here is: ${word(jobAt(id))}. Ask the owner if you need this page.`)),
-      h('p', {}, h('a', {class: 'button', href: address('inbox', id)}, 'To the orders'))];
+    return [h('h1', {}, 'You do not have access to this page'),
+      notice('warn', h('p', {}, `Your role is ${word(jobAt(id))}. Ask the owner if you need access.`)),
+      h('p', {}, h('a', {class: 'button', href: address('inbox', id)}, 'View orders'))];
   }
-  return [h('h1', {}, hasWorked ? 'You no longer work in this kitchen' : 'You do not work in this kitchen'),
-    notice('bad', h('p', {}, hasWorked && 'The owner or an operator has ended your job here, so this page shows no more orders. ',
-      'If that is a mistake, ask the owner for a link.')),
-    h('p', {class: 'actions'}, button('Try again', again), h('a', {class: 'button quiet', href: '#/'}, 'Back to the start')), whoIsIn(again)];
+  return [h('h1', {}, hasWorked ? 'You no longer have access to this kitchen' : 'You do not have access to this kitchen'),
+    notice('bad', h('p', {}, hasWorked && 'The owner or an operator has removed you from the staff, so this page no longer shows orders. ',
+      'If this is a mistake, ask the owner for an invitation link.')),
+    h('p', {class: 'actions'}, button('Try again', again), h('a', {class: 'button quiet', href: '#/'}, 'Back to home')), whoIsIn(again)];
 }
 
 /** The week and the dates that differ from it. The owner of a new restaurant reads what comes next. */
@@ -181,10 +181,10 @@ async function allHours(context) {
     return pauseView(context);
   }
   const [[title, ...week], dates] = await Promise.all([hoursView(context), datesView(context)]);
-  return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you say when it opens. Then ',
-    h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), ', and say ',
+  return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you set its opening hours. Then ',
+    h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), ' and choose ',
     h('a', {href: address('payments', context.argument)}, 'how customers pay'), '. ',
-    h('a', {href: address('shop', context.argument)}, 'Your shop'), ' has the link to give to them.')), week, dates];
+    h('a', {href: address('shop', context.argument)}, 'Your shop'), ' has the link to share with customers.')), week, dates];
 }
 
 async function allTerms(context) {

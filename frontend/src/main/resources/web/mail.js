@@ -1,4 +1,4 @@
-// What the links in mails lead to: /mail#/order/SECRET, and the same for confirm and stop. None needs a login.
+// The page that links in emails open: /mail#/order/SECRET, and likewise for confirm and stop. None of them needs a login.
 
 import {stepsOf} from './orders/steps.js';
 import {ask, get, post, wait} from './shared/api.js';
@@ -23,15 +23,15 @@ async function orderView({argument: secret, leaving}) {
     location.replace(`/${address('order', now.receipt.orderId)}`);
     return progress();
   }
-  const elsewhere = h('p', {class: 'hint'}, 'To cancel or to write to the restaurant, open ', h('a', {href: '/#/orders'}, 'your orders'), ' on the device that you ordered with, or log in.');
+  const elsewhere = h('p', {class: 'hint'}, 'To cancel or message the restaurant, open ', h('a', {href: '/#/orders'}, 'your orders'), ' on the device you ordered from, or log in.');
   let shown = '';
   const show = () => {
     elsewhere.hidden = isOver(now.receipt.status);
-    live.textContent = isOver(now.receipt.status) ? '' : 'This page updates by itself.';
+    live.textContent = isOver(now.receipt.status) ? '' : 'This page updates automatically.';
     if (shown !== JSON.stringify(now)) {
       shown = JSON.stringify(now);
       fill(news, h('p', {}, h('strong', {}, statusText(now.receipt.status))), stepsOf(now.service, now.receipt.status, now.reached),
-        now.reason && h('p', {}, 'The reason given: ', h('bdi', {}, now.reason)),
+        now.reason && h('p', {}, 'Reason: ', h('bdi', {}, now.reason)),
         now.expected && h('p', {}, now.expected), h('p', {}, now.money), now.phone && h('p', {id: 'contact'}, 'Call the restaurant: ', call(now.phone)));
       fill(paper, receiptPaper(now.receipt, 'h2'));
     }
@@ -43,7 +43,7 @@ async function orderView({argument: secret, leaving}) {
         now = await look();
         show();
       } catch {
-        live.textContent = 'No updates at the moment: trying again …';
+        live.textContent = 'Updates paused. Reconnecting…';
       }
     }
   };
@@ -64,7 +64,7 @@ const branded = view => async context => {
 
 function confirmView({argument: secret}, isOfAccount) {
   const password = isOfAccount && field('Your password', {id: 'password', type: 'password', required: true, autocomplete: 'current-password'},
-    'This address can then reset your password, so we check that the account is yours.');
+    'This address will be able to reset your password, so we need to check that the account is yours.');
   const said = h('div', {'aria-live': 'assertive'});
   const press = button('Confirm my address', () => trying(said, async () => {
     if (form.reportValidity()) {
@@ -73,8 +73,8 @@ function confirmView({argument: secret}, isOfAccount) {
     }
   }), {class: 'main', id: 'confirm'});
   const form = h('form', {onsubmit: submitted(() => press.click())},
-    h('p', {}, 'Confirm it only if you have given it here yourself.'), password, said, h('p', {class: 'actions'}, press));
-  return [h('h1', {}, 'Confirm your e-mail address'), form];
+    h('p', {}, 'Only confirm if you entered this address on this site yourself.'), password, said, h('p', {class: 'actions'}, press));
+  return [h('h1', {}, 'Confirm your email address'), form];
 }
 
 function stopView({argument: secret}) {
@@ -84,18 +84,18 @@ function stopView({argument: secret}) {
     fill(said, notice('good', h('p', {}, done)));
   }), attributes);
   return [
-    h('h1', {}, 'Stop our mails'),
-    h('p', {}, 'Your address then gets no mail about any order, whoever gives it. If you have confirmed it for an account, it still gets links for a new password.'),
+    h('h1', {}, 'Unsubscribe from emails'),
+    h('p', {}, 'We will stop sending order emails to this address, no matter who enters it. If it is the confirmed address of an account, you will still get password reset links.'),
     h('p', {class: 'actions'},
-      choice('Stop the mails', true, 'Our mails are stopped. Keep this link: with it you can allow them again.', {class: 'main', id: 'stop'}),
-      choice('Allow them again', false, 'Our mails are allowed.', {class: 'quiet', id: 'allow'})),
+      choice('Unsubscribe', true, 'You are unsubscribed. Keep this link in case you want to resubscribe.', {class: 'main', id: 'stop'}),
+      choice('Resubscribe', false, 'You are subscribed to our emails.', {class: 'quiet', id: 'allow'})),
     said,
   ];
 }
 
 startBanner(document.getElementById('banner'));
 start(document.getElementById('main'), {
-  '': () => [h('h1', {}, 'Your link'), notice('info', h('p', {}, 'This link is not complete. Open the mail again, and use the whole link.'))],
+  '': () => [h('h1', {}, 'Your link'), notice('info', h('p', {}, 'This link is incomplete. Open the email again and use the whole link.'))],
   order: orderView,
   confirm: branded(context => confirmView(context, false)),
   'confirm-account': branded(context => confirmView(context, true)),

@@ -1,4 +1,4 @@
-// The operators' page.
+// The entry script of the office, the operators' admin page.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {couriers, couriersView} from './office/accounts.js';
@@ -23,8 +23,8 @@ import {vouchersPanel} from './vouchers/vouchers.js';
 import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
-const TABS = [['', 'Today'], ['find', 'Find'], ['money', 'Money'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'],
-  ['webhooks', 'Webhooks'], ['mail', 'E-mail'], ['erasures', 'Erasures'], ['record', 'Record'], ['settings', 'Settings']];
+const TABS = [['', 'Today'], ['find', 'Search'], ['money', 'Payments'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'],
+  ['webhooks', 'Webhooks'], ['mail', 'Email'], ['erasures', 'Erasures'], ['record', 'Audit log'], ['settings', 'Settings']];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -33,9 +33,9 @@ async function loginView({again, leaving}) {
   const {needsSetUp} = await get('/v1/settings', {signal: leaving});
   return [
     h('h1', {}, 'Office'), whoIsIn(again),
-    needsSetUp && notice('info', h('p', {}, 'There is no operator yet. Open the set-up link that was printed at the start. ',
+    needsSetUp && notice('info', h('p', {}, 'There is no operator yet. Open the set-up link that was printed at start-up. ',
       h('code', {}, './launch.sh --set-up'), ' prints a new one.')),
-    me && notice('warn', h('p', {}, `${me.name} is not an operator. Log in as one.`)),
+    me && notice('warn', h('p', {}, `${me.name} is not an operator. Log in with an operator account.`)),
     loginForm({canSignUp: false, done: again}),
   ];
 }
@@ -44,8 +44,8 @@ async function todayView({again, leaving}) {
   const [setUp, settings] = await Promise.all([unfinished(leaving), get('/v1/settings', {signal: leaving})]);
   return [
     h('h1', {}, 'Office'), whoIsIn(again), setUp, !settings.demo && retentionHint(settings), moneyNotices(leaving), searchBox(),
-    h('p', {class: 'actions'}, button('Look again', again, {class: 'quiet', id: 'again'}),
-      h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update by itself.`)),
+    h('p', {class: 'actions'}, button('Refresh', again, {class: 'quiet', id: 'again'}),
+      h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update automatically.`)),
     h('div', {class: 'columns'}, stuckOrders(leaving), couriers(['WAITING'], leaving)),
   ];
 }

@@ -1,4 +1,4 @@
-// The page /privacy: what this cluster keeps, and where people see or erase their own data.
+// The entry script of /privacy: the privacy notice, and the views in which users see or erase their own data.
 
 import {loginForm} from './accounts/login.js';
 import {eraseView} from './erasure/erase.js';
@@ -17,8 +17,8 @@ const onlyShop = brandAsOnlyShop();
 async function statementView({leaving}) {
   return [
     h('h1', {}, 'Privacy'),
-    h('section', {class: 'panel'}, h('h2', {}, 'Your own data'), whoseData(''),
-      h('p', {class: 'actions'}, h('a', {href: address('data'), class: 'button main', id: 'see'}, 'See my data'),
+    h('section', {class: 'panel'}, h('h2', {}, 'Manage your data'), whoseData(''),
+      h('p', {class: 'actions'}, h('a', {href: address('data'), class: 'button main', id: 'see'}, 'View my data'),
         h('a', {href: address('erase'), class: 'button', id: 'erase'}, 'Erase my data'))),
     statement(await get('/v1/privacy', {signal: leaving}), await onlyShop),
   ];

@@ -10,7 +10,7 @@ import {receiptPaper} from './takings/receipt-paper.js';
 
 async function receiptView({name: id, leaving}) {
   if (!id) {
-    return [h('h1', {}, 'Receipt'), empty('receipt', 'No order is chosen', 'Open an order, and follow its link to the receipt.')];
+    return [h('h1', {}, 'Receipt'), empty('receipt', 'No order selected', 'Open an order and select Receipt.')];
   }
   const path = `/v1/orders/${encodeURIComponent(id)}`;
   const receipt = await get(`${path}/receipt`, {signal: leaving});

@@ -1,10 +1,10 @@
-// Shows push messages while no page is open, and opens their page on a tap. It answers no request and caches
-// nothing, so a page never mixes files of two releases. One release may send what the worker of another shows.
+// Shows push notifications while no page is open, and opens the right page on a tap. It handles no requests and caches nothing,
+// so a page never mixes files from two releases. A message sent by one release may be shown by the worker of a different one.
 
 /* global clients */
 
 /** Safari withdraws the permission if a message shows nothing, so one that cannot be read shows this. */
-const UNREADABLE = {title: 'There is news', body: 'Tap to see it.'};
+const UNREADABLE = {title: 'You have an update', body: 'Tap to view.'};
 
 self.addEventListener('install', () => self.skipWaiting());
 // A worker can send only its own windows to another address.

@@ -53,10 +53,10 @@ class ClusterPageTest {
       browser.awaitText("#health", ALL_WELL, SOON);
       cluster.close("rm2");
       try {
-        browser.awaitText("#health", "2 of 3 replica managers answer");
+        browser.awaitText("#health", "2 of 3 replica managers responding");
         browser.awaitText("#card-rm2", "NO ANSWER");
         browser.awaitText("#matrix tr[data-row=rm2]", "no answer");
-        browser.awaitText("#feed", "rm2 no longer answers");
+        browser.awaitText("#feed", "rm2 has stopped responding");
         place();
         browser.awaitText("#health", "rm2 silent for");
         browser.picture("cluster-without-one");
@@ -64,7 +64,7 @@ class ClusterPageTest {
         cluster.restart("rm2");
       }
       browser.awaitText("#health", ALL_WELL, SOON);
-      browser.awaitText("#feed", "rm2 answers again");
+      browser.awaitText("#feed", "rm2 is responding again");
       assertThat(browser.complaints()).isEmpty();
     }
   }
@@ -158,7 +158,7 @@ class ClusterPageTest {
     try (Browser browser = open(Browser.DESK, "")) {
       browser.type("#order-id", "order-7");
       browser.click("#follow-form button");
-      browser.awaitText("#follow-text", "not the id of an order");
+      browser.awaitText("#follow-text", "not an order ID");
       assertThat(browser.complaints()).isEmpty();
     }
   }
@@ -175,7 +175,7 @@ class ClusterPageTest {
       browser.click("#card-rm3 button.drain");
       browser.awaitText("#action-result", "The status of rm3 is set to OFFLINE");
       browser.awaitText("#health", "rm3 is OFFLINE", SOON);
-      browser.awaitText("#card-rm3 button.drain", "Let rm3 take calls");
+      browser.awaitText("#card-rm3 button.drain", "Return rm3 to service");
       browser.click("#card-rm3 button.drain");
       browser.awaitText("#health", ALL_WELL, SOON);
       browser.click("#log-out");

@@ -38,22 +38,22 @@ class ClusterStoryTest {
   @Test
   void a_newcomer_cuts_the_network_and_kills_a_process_and_no_order_is_lost() {
     try (Browser browser = open("/cluster")) {
-      browser.awaitText("#story", "You need to know nothing about it", SOON);
+      browser.awaitText("#story", "No prior knowledge is needed", SOON);
       next(browser, "One order, two disks");
       assertThat(browser.find("#story-next").isEnabled()).isFalse();
-      act(browser, "the customer heard that it is confirmed");
+      act(browser, "the order was confirmed to the customer");
       next(browser, "Who knows what?");
       act(browser, "took order ");
       next(browser, "Cut the lines");
       browser.click("[data-target='rm1 rm2']");
       browser.click("[data-target='rm1 rm3']");
-      browser.awaitText("#story", "rm1 hears no more gossip", SOON);
-      next(browser, "Take orders nevertheless");
+      browser.awaitText("#story", "rm1 no longer receives gossip", SOON);
+      next(browser, "Keep taking orders");
       orderOnBothSides(browser);
       browser.await("#graph .stamp.lower");
       next(browser, "Where is my order?");
       act(browser, "and it was there: rm");
-      next(browser, "Mend the lines");
+      next(browser, "Restore the lines");
       browser.click("[data-target='rm1 rm2']");
       browser.click("[data-target='rm1 rm3']");
       browser.awaitText("#story", "The numbers are the same everywhere", SOON);
@@ -89,9 +89,9 @@ class ClusterStoryTest {
             return Response.json(body);
           };
           """);
-      browser.awaitText("#story", "You need to know nothing about it", SOON);
+      browser.awaitText("#story", "No prior knowledge is needed", SOON);
       browser.click("#story-next");
-      act(browser, "the customer heard that it is confirmed");
+      act(browser, "the order was confirmed to the customer");
       assertThat(browser.text("#story")).containsPattern("order \\d+ to rm. and rm.");
       browser.click("#story-next");
       act(browser, "but gossip reached rm");
@@ -133,7 +133,7 @@ class ClusterStoryTest {
         .until(
             () -> {
               browser.click("#story-act");
-              return browser.text("#story").contains("neither of them has all records");
+              return browser.text("#story").contains("neither has all the records");
             });
   }
 

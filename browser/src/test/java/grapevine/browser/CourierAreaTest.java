@@ -146,7 +146,7 @@ class CourierAreaTest {
     String durham = offer(Customer.POSTCODE);
     open(Browser.PHONE);
     choose("PL4 BAA 9", 2_000);
-    browser.awaitText("#area-said", "This is not a whole UK postcode. Write it like DH1 3LE.");
+    browser.awaitText("#area-said", "Enter a full UK postcode. Write it like DH1 3LE.");
     awaitOffers(durham);
     browser.type("#postcode", "DHI 3LE", Keys.ENTER);
     browser.awaitText("#suggested", "Use DH1 3LE");
@@ -156,7 +156,7 @@ class CourierAreaTest {
     browser.awaitText("#area", "within 2.0 km of DH1 3LE");
     choose(PLYMOUTH, 2_000);
     browser.awaitText(
-        "#free-note", "None within 2.0 km of PL4 8AA at the moment. Try a larger distance");
+        "#free-note", "No deliveries within 2.0 km of PL4 8AA right now. Try a larger distance");
     awaitOffers();
   }
 
@@ -169,11 +169,11 @@ class CourierAreaTest {
     browser.awaitTrue("document.querySelectorAll('#free > li').length === " + OFFERS_MAX);
     assertThat(browser.count("#free-note p")).isZero();
     String newest = offer(Customer.POSTCODE);
-    browser.awaitText("#free-note", "These are the newest. There are more");
+    browser.awaitText("#free-note", "Showing the newest deliveries. Choose an area");
     browser.find(Workers.card(newest));
     assertThat(browser.count("#free > li")).isEqualTo(OFFERS_MAX);
     choose(Customer.POSTCODE, 5_000);
-    browser.awaitText("#free-note", "These are the nearest. There are more");
+    browser.awaitText("#free-note", "Showing the nearest deliveries. More are available");
   }
 
   @Test

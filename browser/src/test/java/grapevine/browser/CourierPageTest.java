@@ -200,7 +200,7 @@ class CourierPageTest {
           browser.run("return JSON.parse(localStorage.getItem('grapevine.session')).session");
       Customer.send("DELETE", home + "/v1/sessions", "", "Authorization", "Bearer " + session);
       browser.find("form.login");
-      browser.awaitText("#banner", "Your session has ended");
+      browser.awaitText("#banner", "Your session has expired");
     }
   }
 
@@ -216,7 +216,7 @@ class CourierPageTest {
               + " JSON.stringify({...kept, session: 'none'}));");
       browser.driver().navigate().refresh();
       browser.find("form.login");
-      browser.awaitText("#banner", "Your session has ended");
+      browser.awaitText("#banner", "Your session has expired");
     }
   }
 

@@ -59,7 +59,7 @@ final class Customer {
         () -> {
           browser.click(choose);
           // At least two, so that a kitchen can shorten the line.
-          browser.click("dialog [aria-label='One more']");
+          browser.click("dialog [aria-label='Add one']");
           chooseAndAdd(browser);
         });
   }
@@ -75,7 +75,7 @@ final class Customer {
       add.run();
     } while ((Boolean)
         browser.run(
-            "return document.querySelector('.basket').textContent.includes('to get a delivery')"));
+            "return document.querySelector('.basket').textContent.includes('more for delivery')"));
   }
 
   /** Takes the first choice of each option in the open dialog of a dish. */

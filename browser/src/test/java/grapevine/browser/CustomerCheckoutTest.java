@@ -101,7 +101,7 @@ class CustomerCheckoutTest {
         "{\"readyAt\":\"%s\"}"
             .formatted(Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES));
     Customer.post(home + "/v1/orders/" + order + "/delay", later, ann);
-    browser.awaitText("#delayed", "Sorry, it will take longer.");
+    browser.awaitText("#delayed", "Sorry, your order is running late.");
     browser.awaitText("#new-time", "It should now arrive " + browser.text("#arrival strong"));
   }
 
@@ -159,7 +159,7 @@ class CustomerCheckoutTest {
     assertThat(browser.isShown("#zone")).isEqualTo(isElsewhere());
     browser.clockOf("Asia/Tokyo");
     browser.driver().navigate().refresh();
-    browser.awaitText("#zone", "London");
+    browser.awaitText("#zone", "UK time");
     Object evening =
         browser.run(
             "const {clock} = await import('/assets/shared/format.js'); return clock('2026-07-01T17:30:00Z')");

@@ -44,7 +44,7 @@ class CustomerFailureTest {
     browser.click("#place");
 
     String order = Customer.placed(browser);
-    browser.awaitText("#banner", "now uses another server");
+    browser.awaitText("#banner", "has switched to a different one");
     browser.find("#banner[data-front-end='" + cluster.frontEnd(2) + "']");
     browser.awaitText("#live", "Live");
     assertThat(Customer.orders(browser, cluster.frontEnd(2))).isEqualTo(1);
@@ -63,7 +63,7 @@ class CustomerFailureTest {
     kitchen.does("accept", order);
 
     browser.awaitText("#status", "Accepted");
-    browser.awaitText("#banner", "now uses another server");
+    browser.awaitText("#banner", "has switched to a different one");
   }
 
   @Test
@@ -75,7 +75,7 @@ class CustomerFailureTest {
     cluster.closeFrontEnd(2);
     browser.click("#place");
 
-    browser.awaitText("#said", "We do not know yet whether your order was placed");
+    browser.awaitText("#said", "We are still confirming your order");
     browser.awaitText("#banner", "There is no connection");
   }
 }

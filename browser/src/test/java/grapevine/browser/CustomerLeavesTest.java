@@ -78,23 +78,23 @@ class CustomerLeavesTest {
     }
     browser.driver().navigate().refresh();
     browser.visit(home + "/#/checkout");
-    browser.awaitShown("It is empty");
+    browser.awaitShown("Your basket is empty");
     browser.visit(home + "/#/orders");
-    browser.awaitShown("None yet");
+    browser.awaitShown("No orders yet");
   }
 
   @Test
   void an_order_that_was_given_up_in_another_tab_is_not_sent_again() {
     placeWithoutAnswer();
     inAnotherTab("localStorage.removeItem('grapevine.placing')");
-    browser.awaitText("#said", "Not sent again");
+    browser.awaitText("#said", "was not sent again");
   }
 
   @Test
   void an_order_is_not_sent_again_for_another_customer() {
     placeWithoutAnswer();
     inAnotherTab("localStorage.setItem('grapevine.guest', '\"another\"')");
-    browser.awaitText("#said", "Not sent again");
+    browser.awaitText("#said", "was not sent again");
   }
 
   private void placeWithoutAnswer() {
@@ -104,7 +104,7 @@ class CustomerLeavesTest {
     Customer.sayWhere(browser);
     browser.run(CustomerOrderTest.LOSE_ANSWERS);
     browser.click("#place");
-    browser.awaitText("#said", "We do not know yet");
+    browser.awaitText("#said", "We are still confirming");
   }
 
   /** Opens a page that does not try to place the order. */

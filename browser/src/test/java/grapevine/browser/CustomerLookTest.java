@@ -115,7 +115,7 @@ class CustomerLookTest {
     look(size, "tracking");
     lookAt(size, "orders", "Your orders");
     browser.click("#basket-link");
-    browser.awaitText(".blank", "It is empty");
+    browser.awaitText(".blank", "Your basket is empty");
     look(size, "empty-basket");
     lookAt(size, "favourites", "Favourites");
     lookAt(size, "account", "Log in or sign up");

@@ -57,7 +57,7 @@ class CustomerOrderTest {
     browser.type("#postcode", "dh1 3");
     await("suggestions").until(() -> browser.count("#postcodes option") > 0);
     browser.type("#postcode", "dh1 3le", Keys.ENTER);
-    browser.awaitText("h1", "Restaurants around DH1 3LE");
+    browser.awaitText("h1", "Restaurants near DH1 3LE");
     chooseBurgers();
     browser.click(Customer.CARD_LINK);
     browser.awaitShown("Demo menu");
@@ -97,7 +97,7 @@ class CustomerOrderTest {
     }
     browser.click("dialog button[type=submit]");
     browser.awaitGone("dialog");
-    browser.awaitText(".basket", "Dishes");
+    browser.awaitText(".basket", "Subtotal");
   }
 
   @Test
@@ -126,7 +126,7 @@ class CustomerOrderTest {
     browser.awaitText(".quote", "Tip");
     browser.run(LOSE_ANSWERS);
     browser.click("#place");
-    browser.awaitText("#said", "We do not know yet whether your order was placed");
+    browser.awaitText("#said", "We are still confirming your order");
     await("more than one try").until(() -> (Long) browser.run("return window.lost") > 1);
     browser.driver().navigate().refresh();
 
@@ -142,7 +142,7 @@ class CustomerOrderTest {
     readyToPlace();
     browser.run(LOSE_ANSWERS);
     browser.click("#place");
-    browser.awaitText("#said", "We do not know yet");
+    browser.awaitText("#said", "We are still confirming");
     browser.newTab();
     browser.visit(home + "/");
 
@@ -172,7 +172,7 @@ class CustomerOrderTest {
     browser.awaitText("h1", "Tin Taco");
     addTheFirst();
     browser.awaitText("dialog", "Your basket has dishes from Stack Yard");
-    browser.click("//dialog//button[.='Keep it']");
+    browser.click("//dialog//button[.='Keep basket']");
     browser.awaitGone("dialog");
     assertThat(browser.text(".basket")).contains("Basket from Stack Yard");
     assertThat(browser.text(".basket .line")).isEqualTo(dish);

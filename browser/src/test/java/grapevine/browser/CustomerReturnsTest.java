@@ -44,7 +44,7 @@ class CustomerReturnsTest {
     browser.click("#place:enabled");
     Customer.placed(browser);
     browser.awaitText("aside", "For the kitchen: Nut allergy, severe");
-    browser.awaitText("aside", "For the door: Gate 4711");
+    browser.awaitText("aside", "Delivery instructions: Gate 4711");
     assertThat(browser.run("return localStorage.getItem('grapevine.doorNote')")).isNull();
     browser.awaitText("aside", "No sesame");
   }
@@ -107,7 +107,7 @@ class CustomerReturnsTest {
     browser.click(".who button");
     browser.find("form.login");
     loseStorage();
-    browser.awaitShown("None yet");
+    browser.awaitShown("No orders yet");
   }
 
   private boolean hasCookie() {

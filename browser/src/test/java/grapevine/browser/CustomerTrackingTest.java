@@ -132,7 +132,7 @@ class CustomerTrackingTest {
     browser.click("//button[.='Log out']");
     browser.awaitText("#account-link", "Log in");
     browser.click("header a[href='#/orders']");
-    browser.awaitShown("None yet");
+    browser.awaitShown("No orders yet");
   }
 
   @Test

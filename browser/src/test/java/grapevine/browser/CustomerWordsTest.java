@@ -45,7 +45,7 @@ class CustomerWordsTest {
     browser.find("#needs-postcode");
     assertThat(browser.count(".notice.bad, [aria-invalid], #total")).isZero();
     browser.click("#day option:nth-child(2)");
-    browser.awaitText("#time", "Postcode first");
+    browser.awaitText("#time", "Enter postcode");
     browser.type("#deliver-postcode", "DH");
     browser.awaitText(".quote .notice.bad", "like DH1 3LE");
     browser.type("#deliver-postcode", Customer.POSTCODE);
@@ -93,7 +93,7 @@ class CustomerWordsTest {
         StreamTap.SCRIPT
             + "tap.refuse = () => tap.problem(503, {code: 'NO_REPLICA_AVAILABLE', retryable: true});");
     Customer.order(browser, home);
-    browser.awaitText("#live", "No updates at the moment");
+    browser.awaitText("#live", "Updates paused");
     browser.awaitText("#banner", "The service is not available");
     browser.run("tap.refuse = () => { throw new TypeError('no network'); }");
     browser.awaitText("#banner", "There is no connection", Duration.ofSeconds(30));
@@ -108,7 +108,7 @@ class CustomerWordsTest {
       browser.awaitText("#closed", "You can order for later.");
       Customer.toCheckout(browser);
       browser.find("#time:required:invalid");
-      assertThat(browser.text("#time")).doesNotContain("Soonest");
+      assertThat(browser.text("#time")).doesNotContain("ASAP");
       assertThat(browser.text(".pay")).doesNotContain("min");
       browser.picture("closed-now");
       browser.click("#day option:nth-child(3)");
@@ -181,7 +181,7 @@ class CustomerWordsTest {
         "localStorage.setItem('grapevine.checkout', JSON.stringify({service: 'DELIVERY', voucher: '', tipPence: 0,"
             + " wantedAt: '2020-01-01T19:00:00Z'}))");
     Customer.toCheckout(browser);
-    browser.awaitText("#time option:checked", "no longer free");
+    browser.awaitText("#time option:checked", "no longer available");
     browser.click("#time option[value='']");
     browser.find("#place:enabled");
   }

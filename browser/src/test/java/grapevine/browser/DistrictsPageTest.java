@@ -43,7 +43,7 @@ class DistrictsPageTest {
     browser.click("#area");
     browser.type("#postcode", "ls81aa");
     browser.click("#choose-area");
-    browser.awaitText("#area", "in LS8 (the position of LS8 1AA is not known)");
+    browser.awaitText("#area", "in LS8 (we could not locate LS8 1AA)");
     browser.awaitText("#free-note", "Try more districts");
   }
 
@@ -67,11 +67,11 @@ class DistrictsPageTest {
         Workers.session(home, "Olga"));
 
     browser.visit(home + "/kitchen#/profile/" + restaurant);
-    browser.awaitText("#unplaced", "The position of LS6 2UE is not known");
+    browser.awaitText("#unplaced", "We could not locate LS6 2UE");
     assertThat(browser.property("#districts", "value")).isEqualTo("LS6, LS7");
     look("profile");
     browser.visit(home + "/kitchen#/terms/" + restaurant);
-    browser.awaitText("#unmeasured", "Fees by distance have no effect");
+    browser.awaitText("#unmeasured", "Distance fees do not apply");
     look("terms");
     browser.run("localStorage.clear(); sessionStorage.clear()");
   }
@@ -98,7 +98,7 @@ class DistrictsPageTest {
     browser.awaitText("#elsewhere", "Cardiff");
     look("elsewhere");
     browser.click("#elsewhere");
-    browser.awaitText(".card", "Invented restaurant");
+    browser.awaitText(".card", "Fictional restaurant");
     assertThat(browser.complaints()).isEmpty();
   }
 

@@ -97,7 +97,7 @@ class FirstDayTest {
     owner.click("input[value=DRIVER]");
     owner.click("#save-invite");
     join(driver, owner.property(".link-box input", "value"), "Sam");
-    driver.awaitText("#ours-note", "None at the moment");
+    driver.awaitText("#ours-note", "No deliveries right now");
     assertThat(driver.count("#area")).isZero();
     owner.click("#refresh-people");
     owner.awaitText("#people", "Sam");
@@ -138,8 +138,8 @@ class FirstDayTest {
     owner.picture("owners-orders");
     owner.click(Workers.press(order, "hand-over"));
     owner.click("[data-driver=Sam]");
-    owner.awaitText(Workers.card(order), "Sam takes it");
-    customer.awaitText("#own-driver", "The restaurant brings it to you itself");
+    owner.awaitText(Workers.card(order), "Sam is delivering");
+    customer.awaitText("#own-driver", "The restaurant is delivering your order");
   }
 
   private void deliver(String order) {
@@ -148,7 +148,7 @@ class FirstDayTest {
     customer.awaitText("#status", "On its way");
     driver.awaitText("#mine", "On its way");
     assertThat(driver.text("#mine"))
-        .contains("1 North Road, LS7 3PD", "At the door: Gate code 4711", "Collect \u00a310.00")
+        .contains("1 North Road, LS7 3PD", "Delivery instructions: Gate code 4711", "To pay: \u00a310.00")
         .doesNotContain("Extra gravy");
     driver.picture("owners-driver");
     driver.click(Workers.press(order, "deliver"));

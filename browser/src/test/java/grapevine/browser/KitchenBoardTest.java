@@ -87,7 +87,7 @@ class KitchenBoardTest {
     Workers.look(browser, "board");
     browser.click("[data-column=New] li:nth-child(2) input");
     browser.click("[data-column=New] li:nth-child(5) input");
-    browser.awaitText("#accept-all", "Accept 2 chosen");
+    browser.awaitText("#accept-all", "Accept 2 selected");
     browser.click("#accept-all");
     awaitCount("[data-column=Accepted] li", 2);
     browser.click("#accept-all");
@@ -210,7 +210,7 @@ class KitchenBoardTest {
     browser.click(Workers.press(order, "open"));
     browser.click(Workers.pressOpened(order, "print"));
     assertThat(browser.run("return window.printed").toString())
-        .contains("No onions <b>", "Ada King", "Collect \u00a3")
+        .contains("No onions <b>", "Ada King", "To pay: \u00a3")
         .contains(Customer.CHOICES.split(", "))
         .containsOnlyOnce("\u00a3")
         .doesNotContain("1 North Road");
@@ -230,7 +230,7 @@ class KitchenBoardTest {
     }
     openBoard(Browser.PHONE);
     browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
-    browser.awaitText("#takings", "1 order not finished");
+    browser.awaitText("#takings", "1 order still open");
     browser.type("#find", "0191 496 0000", Keys.ENTER);
     browser.click("#found " + Workers.press(order, "open"));
     browser.awaitText("[data-opened]", "1 North Road");

@@ -92,7 +92,7 @@ class KitchenDayTest {
 
     look("telephone");
     browser.click("#place");
-    browser.awaitText("#placed", "is accepted");
+    browser.awaitText("#placed", "has been accepted");
     assertThat(browser.property("#caller-name", "value")).isEmpty();
 
     view("inbox");
@@ -102,7 +102,7 @@ class KitchenDayTest {
     browser.awaitText("[data-voucher=RING-1]", "Used 1 of 5");
     browser.click("[data-do=end]");
     browser.click("dialog .main");
-    browser.awaitText("[data-voucher=RING-1]", "Ended");
+    browser.awaitText("[data-voucher=RING-1]", "Inactive");
     look("vouchers");
     assertThat(browser.complaints()).isEmpty();
   }
@@ -115,7 +115,7 @@ class KitchenDayTest {
     browser.awaitText(".basket", Customer.CHOICES);
     browser.type("#caller-name", "Tom");
     browser.click("#place");
-    browser.click("//button[.='Print for the kitchen']");
+    browser.click("//button[.='Print kitchen ticket']");
     browser.await(".printout");
     assertThat(browser.run("return document.querySelector('.printout').textContent").toString())
         .contains(Customer.CHOICES.split(", "));

@@ -78,10 +78,10 @@ class KitchenNewsTest {
     browser.click(Workers.press(order, "ready"));
     browser.awaitText("[data-column=Ready] " + Workers.card(order), "No courier yet");
     Workers.move(home, order, "claim", courier);
-    browser.awaitText(Workers.card(order), "Cora comes for it");
+    browser.awaitText(Workers.card(order), "Cora is picking up");
     browser.click(Workers.press(order, "open"));
-    assertThat(browser.text("[data-opened] .stands")).isEqualTo("Ready. Cora comes for it");
-    assertThat(browser.text("[data-opened]")).contains("Back to the list", "Cancel the order");
+    assertThat(browser.text("[data-opened] .stands")).isEqualTo("Ready. Cora is picking up");
+    assertThat(browser.text("[data-opened]")).contains("Back to orders", "Cancel order");
     browser.picture("kitchen-opened");
     browser.click(Workers.pressOpened(order, "close"));
     Workers.move(home, order, "pick-up", courier);

@@ -69,7 +69,7 @@ class KitchenReadyTest {
     browser.click("#ring");
     browser.awaitText("#sound", "Sound is on");
     browser.driver().navigate().refresh();
-    browser.awaitText("#silent", "This page cannot ring");
+    browser.awaitText("#silent", "Order alerts are not working");
     browser.picture("kitchen-silent");
     Workers.look(browser, "a page that cannot ring");
     tapUntilItRings();
@@ -84,8 +84,8 @@ class KitchenReadyTest {
   }
 
   private void tapUntilItRings() {
-    browser.awaitText("#silent", "This page cannot ring");
-    browser.awaitText("#sound", "It cannot ring");
+    browser.awaitText("#silent", "Order alerts are not working");
+    browser.awaitText("#sound", "Alerts are not working");
     var at = browser.find("h1").getRect();
     Map<String, Object> finger = Map.of("x", at.x + 5, "y", at.y + 5);
     browser
@@ -141,7 +141,7 @@ class KitchenReadyTest {
     browser.click("#views a[href*=menu]");
     browser.run("sessionStorage.cut = 'yes'");
     browser.driver().navigate().refresh();
-    browser.awaitText("#silent", "This page cannot ring: it gets no orders");
+    browser.awaitText("#silent", "Order alerts are not working: this page is not receiving orders");
     browser.run("delete sessionStorage.cut; dispatchEvent(new Event('online'))");
     browser.awaitGone("#silent");
   }

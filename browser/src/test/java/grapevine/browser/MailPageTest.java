@@ -39,7 +39,7 @@ class MailPageTest {
   void mail_is_switched_on_and_its_links_show_an_order_stop_mails_and_reset_a_password() {
     browser.visit(home + "/#/account");
     browser.click("[data-do=forgotten]");
-    browser.awaitText("dialog", "Ask the people who run this site");
+    browser.awaitText("dialog", "Ask the site operator");
     switchOn();
     orderAsGuest();
     confirmAndReset();
@@ -53,10 +53,10 @@ class MailPageTest {
     browser.visit(home + "/office#/mail");
     browser.type("#mail-from", "Orders@shop.example");
     browser.click("#save-mail");
-    browser.awaitText("#mail-said", "Mail is on.");
+    browser.awaitText("#mail-said", "Email is on.");
     browser.type("#test-to", "boss@example.org");
     browser.click("#save-test");
-    browser.awaitText("#test-said", "The mail server has taken it.");
+    browser.awaitText("#test-said", "The mail server accepted the test email.");
     Workers.look(browser, "the office's mail");
     browser.picture("mail-office");
     toAnotherDevice();
@@ -84,7 +84,7 @@ class MailPageTest {
 
     browser.visit(link("ada@example.org", "/mail#/stop/"));
     browser.click("#stop");
-    browser.awaitText("#said", "Our mails are stopped.");
+    browser.awaitText("#said", "You are unsubscribed.");
   }
 
   private void signUp() {
@@ -96,7 +96,7 @@ class MailPageTest {
     browser.type("[name=name]", "ada@example.org");
     browser.type("[name=password]", Workers.PASSWORD);
     browser.click("//button[.='Log in']");
-    browser.awaitText(".login", "not with your e-mail address");
+    browser.awaitText(".login", "not your email address");
     browser.type("[name=name]", "Ada");
     browser.type("#sign-up-email", "ada.example.org");
     browser.click("//button[.='Sign up']");
@@ -105,7 +105,7 @@ class MailPageTest {
         .allMatch(line -> line.matches(".*/v1/(sessions|email) .* 40[01] .*"));
     browser.type("#sign-up-email", "ada@example.org");
     browser.click("//button[.='Sign up']");
-    browser.awaitText("#unconfirmed", "Open the link in our mail to ada@example.org");
+    browser.awaitText("#unconfirmed", "Open the link we sent to ada@example.org");
     assertThat(link("ada@example.org", "/mail#/confirm-account/")).isNotEmpty();
   }
 
@@ -118,7 +118,7 @@ class MailPageTest {
     browser.awaitText("#kept-back", "has stopped our mails");
     browser.type("#email", "ann@example.org");
     browser.click("#save-email");
-    browser.awaitText("#email-panel", "A link is on its way");
+    browser.awaitText("#email-panel", "We have sent a link");
     Workers.look(browser, "the account's address");
     browser.picture("mail-account");
     toAnotherDevice();
@@ -133,7 +133,7 @@ class MailPageTest {
     browser.click("[data-do=forgotten]");
     browser.type("#forgotten-name", "Ann@example.org");
     browser.click("#mail-link");
-    browser.awaitText("dialog", "a link is on its way");
+    browser.awaitText("dialog", "we have sent a link");
     browser.visit(link("ann@example.org", "/join#"));
     browser.awaitText("main", "Ann");
   }

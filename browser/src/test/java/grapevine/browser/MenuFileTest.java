@@ -76,7 +76,7 @@ class MenuFileTest {
         "guess.csv",
         "Autumn\nCourse,Offering,Eat in price,Takeaway price,Diet\nSmoked,Kipper,7.15,6.15,GF\n");
     browser.awaitText("#understood", "£7.15");
-    browser.awaitText("#how-read", "Price (a guess)");
+    browser.awaitText("#how-read", "Price (guessed)");
     browser.awaitText("#unused", "Columns: Takeaway price");
     browser.awaitText("#unused", "Row 1, Autumn");
     Workers.look(browser, "guessed columns");

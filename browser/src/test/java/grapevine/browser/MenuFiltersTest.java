@@ -89,7 +89,7 @@ class MenuFiltersTest {
     browser.type("#dish-search", "sushi");
     assertThat(browser.text("#shown p")).isEqualTo("Nothing found for \u201csushi\u201d.");
     browser.type("#dish-search", "suop");
-    browser.awaitText("#shown", "No exact match for \u201csuop\u201d. Showing near spellings.");
+    browser.awaitText("#shown", "No exact match for \u201csuop\u201d. Showing similar results.");
     browser.type("#dish-search", "soup");
     browser.awaitText("#shown", "4 of 5 dishes hidden: 4 do not match your search.");
     assertThat(browser.text(".jump")).isEqualTo("Savoury");
@@ -108,11 +108,11 @@ class MenuFiltersTest {
     assertThat(shown()).isEqualTo("sorbet pizza");
     browser.awaitText(
         "#shown",
-        "3 of 5 dishes hidden: 1 contains milk; 1 does not state its allergens;"
-            + " 1 has too few choices that are stated to suit you.");
+        "3 of 5 dishes hidden: 1 contains milk; 1 has no allergen information;"
+            + " 1 has too few options marked as suitable.");
     browser.picture("filtered");
     browser.click("[data-do=add][data-on=pizza]");
-    browser.awaitText("dialog", "it does not state its allergens");
+    browser.awaitText("dialog", "it has no allergen information");
     assertThat(
             browser.run(
                 "return [...document.querySelectorAll('dialog .choice :enabled + span')].map(it => it.firstChild.data)"))

@@ -40,9 +40,9 @@ class MoneyPageTest {
 
     Workers.logIn(browser, home + "/office", "Boss");
     browser.click("#money-cases a");
-    browser.awaitText("#comparisons", "It has not been compared yet.");
+    browser.awaitText("#comparisons", "Not reconciled yet.");
     browser.click("[data-do=compare]");
-    browser.awaitText("#comparisons", "The comparison has begun.");
+    browser.awaitText("#comparisons", "Reconciliation has started.");
     await()
         .atMost(Duration.ofMinutes(1))
         .until(
@@ -74,7 +74,7 @@ class MoneyPageTest {
     String found = "#cases [data-kind=" + kind + "]";
     browser.click(found + " [data-do=tick-off]");
     browser.click("dialog button.main");
-    browser.awaitText(found, "Dealt with.");
+    browser.awaitText(found, "Resolved.");
   }
 
   private String paidAndCooked(String[] owner) {

@@ -102,7 +102,7 @@ class NothingHiddenTest {
         Workers.card(Customer.post(home + "/v1/orders", order, customer).path("id").asText());
 
     browser.awaitText(card + " .marks", "Knock");
-    assertThat(browser.text(card + " .marks")).contains("Nut free\nAt the door: ");
+    assertThat(browser.text(card + " .marks")).contains("Nut free\nDelivery instructions: ");
     assertThat(browser.property(card + " .what", "scrollHeight"))
         .isEqualTo(browser.property(card + " .what", "clientHeight"));
     browser.picture("kitchen-notes");
@@ -121,7 +121,7 @@ class NothingHiddenTest {
     browser.click(Workers.press(order, "open"));
     browser.click(Workers.pressOpened(order, "prepare"));
     browser.click(question + " .main");
-    browser.find("[data-column='In the kitchen'] " + Workers.card(order));
+    browser.find("[data-column=Preparing] " + Workers.card(order));
     assertThat(browser.count(Workers.card(order))).isOne();
     assertThat(browser.complaints()).isEmpty();
   }

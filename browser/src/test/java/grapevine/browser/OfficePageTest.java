@@ -43,12 +43,12 @@ class OfficePageTest {
     String card = "[data-id='" + order + "']";
 
     browser.click("#again");
-    browser.awaitText("#no_courier " + card, "Restaurant: it has given no phone");
+    browser.awaitText("#no_courier " + card, "Restaurant: no phone number");
     browser.awaitText("#late", "None.");
     look("today");
     browser.type("#q", "+44 191 4960000", Keys.ENTER);
     browser.awaitText("#orders " + card, "Ada King");
-    browser.awaitText("#orders", "Found 1. That is all.");
+    browser.awaitText("#orders", "Found 1 in total.");
     browser.click("#orders " + card + " summary");
     browser.awaitText("#orders " + card, Customer.CHOICES);
     browser.click(card + " [data-do^=cancel]");
@@ -71,10 +71,10 @@ class OfficePageTest {
     browser.click("#views a[href='#/couriers']");
     browser.click("#waiting [data-do=approve]");
     browser.awaitText("#waiting", "Cy Rider can take public deliveries.");
-    browser.awaitText("#waiting", "Nobody.");
+    browser.awaitText("#waiting", "No couriers.");
     browser.click("#approved [data-do=withdraw]");
     browser.awaitText("#withdrawn .tag", "Approval withdrawn");
-    browser.awaitText("#approved", "Nobody.");
+    browser.awaitText("#approved", "No couriers.");
     assertThat(
             Customer.send("GET", home + "/v1/sessions", "", courier)
                 .path("deliversForAll")
@@ -98,7 +98,7 @@ class OfficePageTest {
     browser.type("#q", "dh1-3le-mexican", Keys.ENTER);
     browser.click("#restaurants [data-do=invite]");
     browser.visit(link() + ".");
-    browser.awaitText("#main", "This logs Boss out");
+    browser.awaitText("#main", "This will log Boss out");
     browser.type("#name", "Maria");
     browser.type("#password", Workers.PASSWORD);
     browser.click("#save-join");
@@ -120,11 +120,11 @@ class OfficePageTest {
 
     browser.type("#fee-least", "3");
     browser.click("#save-settings");
-    browser.awaitText("#settings", "cannot be below the least, £3.00");
+    browser.awaitText("#settings", "cannot be less than the minimum fee, £3.00");
     look("settings");
     browser.type("#fee-most", "4");
     browser.type("#fee-percent", "2.5", Keys.ENTER);
-    browser.awaitText("#fee-percent-wrong", "Write a whole number from 0 to 25");
+    browser.awaitText("#fee-percent-wrong", "Enter a whole number from 0 to 25");
     browser.type("#fee-percent", "3 %", Keys.ENTER);
     browser.awaitText("#settings-said", "Saved");
     assertThat(fee().toString()).isEqualTo("{\"percent\":3,\"minPence\":300,\"maxPence\":400}");

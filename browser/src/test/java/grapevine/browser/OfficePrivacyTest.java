@@ -51,7 +51,7 @@ class OfficePrivacyTest {
     browser.type("#q", "Ada King", Keys.ENTER);
     browser.click(card + " [data-do=data]");
     browser.awaitText("#data-orders", "1 North Road");
-    assertThat(browser.text("h1")).isEqualTo("The data of Bea Lovelace");
+    assertThat(browser.text("h1")).isEqualTo("Personal data of Bea Lovelace");
     look("data");
     browser.driver().navigate().back();
     browser.click(card + " [data-do=choose]");
@@ -69,12 +69,12 @@ class OfficePrivacyTest {
     look("erase-form");
     browser.click("#save-erase");
     browser.click("//dialog//button[.='Yes, erase it']");
-    browser.awaitText("#erasure", "It waits for 1 open order.");
+    browser.awaitText("#erasure", "Waiting for 1 open order.");
     browser.resize(Browser.PHONE);
     look("erasure");
 
     reject(open, owner);
-    browser.awaitText("#erasure", "complete on", ERASED_MAX);
+    browser.awaitText("#erasure", "completed on", ERASED_MAX);
     browser.click("//a[.='All erasures']");
     browser.awaitText("#erasures", "removed from 2 orders");
     look("erasures");
@@ -87,7 +87,7 @@ class OfficePrivacyTest {
     browser.awaitText("[data-kind=ERASURE]", "Boss asked to erase the data of an erased account");
     assertThat(browser.text("#record"))
         .contains(
-            "Boss saw the data of an erased account", "credential created Boss as an operator")
+            "Boss viewed the data of an erased account", "credential created Boss as an operator")
         .doesNotContain("Bea");
     look("record");
     assertThat(browser.complaints()).isEmpty();
@@ -101,7 +101,7 @@ class OfficePrivacyTest {
     browser.type("#retention-months", "0", Keys.ENTER);
     browser.awaitText("#retention-months-wrong", "from 1 to 120");
     browser.type("#retention-months", "13 months", Keys.ENTER);
-    browser.awaitText("dialog", "kept until somebody asked");
+    browser.awaitText("dialog", "kept until someone asks");
     browser.picture("office-retention");
     browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
     browser.awaitText("#settings-said", "Nothing was saved.");

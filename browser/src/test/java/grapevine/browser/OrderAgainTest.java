@@ -86,8 +86,8 @@ class OrderAgainTest {
     assertThat(browser.barriers()).isEmpty();
 
     browser.click("#order-again .main");
-    browser.awaitText("#repriced", "Leek soup is £21.50 now (last time £20.00).");
-    browser.awaitText("main", "No longer available, so not in the basket: Plum pie.");
+    browser.awaitText("#repriced", "Leek soup is now £21.50 (last time £20.00).");
+    browser.awaitText("main", "No longer available, so not added to your basket: Plum pie.");
     browser.click("#place:enabled");
 
     Customer.placed(browser);

@@ -64,7 +64,7 @@ class OrderForLaterTest {
     String order = Customer.placed(customer);
     assertThat(seen(order).path("wantedAt").asText()).isEqualTo(time);
     assertThat(seen(order).at("/lines/0/note").asText()).isEqualTo("Extra crispy");
-    kitchen.awaitText("[data-column='For later'] " + Workers.card(order), "For ");
+    kitchen.awaitText("[data-column='Scheduled'] " + Workers.card(order), "For ");
     assertThat(kitchen.count("[data-column=New] " + Workers.card(order))).isZero();
     Workers.look(kitchen, "board with orders for later");
     kitchen.click(Workers.press(order, "accept"));

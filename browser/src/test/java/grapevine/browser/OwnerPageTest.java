@@ -85,7 +85,7 @@ class OwnerPageTest {
   private void collectThePie() {
     browser.click(".to-basket .button");
     browser.awaitText("#place", "Place order for");
-    assertThat(browser.text(".checkout fieldset")).doesNotContain("Deliver it");
+    assertThat(browser.text(".checkout fieldset")).doesNotContain("Delivery");
     look("checkout-of-customers");
     browser.type("#deliver-name", "Ada King");
     browser.click("#place");
@@ -139,13 +139,13 @@ class OwnerPageTest {
     browser.click("#save-profile");
     browser.awaitText("#profile-said", "Saved");
     browser.click("#off");
-    browser.awaitText("#listed", "do not find");
+    browser.awaitText("#listed", "is hidden from customers");
     look("profile");
     JsonNode profile = Customer.send("GET", api("/profile"), "");
     assertThat(profile.path("outcodes").toString()).isEqualTo("[\"DH1\",\"DH7\"]");
     assertThat(profile.path("cuisines").toString()).isEqualTo("[\"pies\",\"fish-and-chips\"]");
     browser.driver().navigate().refresh();
-    browser.awaitText("#listed", "do not find");
+    browser.awaitText("#listed", "is hidden from customers");
     assertThat(browser.find("#off").isSelected()).isTrue();
 
     browser.click("#views a[href*=terms]");

@@ -86,7 +86,7 @@ class PageStreamTest {
     Workers.move(home, order, "prepare", owner);
     browser.awaitTrue("tap.held.join('').includes('PREPARING')");
     browser.run("tap.held = null; timers.find(each => each.millis === 15000).work();");
-    browser.find("[data-column='In the kitchen'] " + Workers.card(order));
+    browser.find("[data-column=Preparing] " + Workers.card(order));
   }
 
   @Test
@@ -105,7 +105,7 @@ class PageStreamTest {
     openBoard(
         KEEP_TIMERS
             + "tap.refuse = () => tap.problem(503, {code: 'OVERLOADED', retryable: true}, {'Retry-After': '600'});");
-    browser.awaitText("#live", "trying again");
+    browser.awaitText("#live", "Reconnecting");
     browser.awaitTrue("timers.some(each => each.millis > 600000 && each.millis < 620000)");
     assertThat(browser.run("return tap.asked.length")).isEqualTo(1L);
     browser.run("tap.refuse = () => null; timers.find(each => each.millis > 600000).work();");

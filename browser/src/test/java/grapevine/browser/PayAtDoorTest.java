@@ -58,7 +58,7 @@ class PayAtDoorTest {
     String order = Customer.placed(customer);
     customer.awaitText("#how-to-pay", "You pay at the door, by card: " + sum);
     openKitchen("inbox");
-    worker.awaitText(Workers.card(order), "Collect " + sum + ", card");
+    worker.awaitText(Workers.card(order), "To pay: " + sum + ", card");
 
     worker.click(Workers.press(order, "open"));
     assertThat(worker.isShown("[data-do=refund]")).as("nothing is paid yet").isFalse();
@@ -66,10 +66,10 @@ class PayAtDoorTest {
     List.of("accept", "prepare", "ready", "hand-over", "pick-up", "deliver")
         .forEach(step -> Workers.move(home, order, step, owner));
     worker.click(Workers.pressOpened(order, "refund"));
-    worker.awaitText(".refunding", "The restaurant gives the money back itself");
+    worker.awaitText(".refunding", "the restaurant must refund the customer directly");
     worker.click(Workers.pressOpened(order, "refund-all"));
     worker.type("[data-refund=reason]", "Burnt", Keys.ENTER);
-    worker.awaitText(".refunds", "Refund of " + sum + ": given back by the restaurant itself");
+    worker.awaitText(".refunds", "Refund of " + sum + ": refunded directly by the restaurant");
     assertThat(worker.isShown("[data-do=refund]")).as("nothing is left").isFalse();
 
     toCheckout();
@@ -89,7 +89,7 @@ class PayAtDoorTest {
     String order = Customer.placed(customer);
     customer.awaitText("#how-to-pay", "You pay at the door, in cash");
     openKitchen("inbox");
-    worker.awaitText(Workers.card(order), "Collect " + customer.text("#total") + ", cash");
+    worker.awaitText(Workers.card(order), "To pay: " + customer.text("#total") + ", cash");
     assertThat(customer.complaints()).isEmpty();
   }
 
@@ -121,7 +121,7 @@ class PayAtDoorTest {
     customer.click("#to-unpaid");
     customer.click("#cancel");
     customer.click("dialog .main");
-    customer.awaitText("#how-to-pay", "Nothing was taken");
+    customer.awaitText("#how-to-pay", "You have not been charged");
     customer.click("#to-basket");
     customer.awaitText("#place", "Order and pay " + sum);
     assertThat(customer.property("#deliver-note", "value")).isEqualTo("No onions");
@@ -189,7 +189,7 @@ class PayAtDoorTest {
     customer.type("#deliver-note", "No onions");
     customer.click("input[value=ONLINE]");
     customer.click("#place");
-    customer.awaitText("#no-page", "Paying online does not work at the moment");
+    customer.awaitText("#no-page", "Online payment is unavailable at the moment");
   }
 
   private void openKitchen(String view) {

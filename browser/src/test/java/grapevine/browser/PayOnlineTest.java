@@ -88,18 +88,18 @@ class PayOnlineTest {
     String order = goToPay();
     pay();
     worker.click(Workers.press(order, "open"));
-    assertThat(print(order)).contains("PAID").doesNotContain("ollect");
+    assertThat(print(order)).contains("PAID").doesNotContainIgnoringCase("to pay");
     worker.click(Workers.pressOpened(order, "close"));
     assertThat(worker.isShown("#no-longer-paid, .outdated")).isFalse();
 
     String sum = pounds(ledger.lapse(order).terms().pence());
     customer.awaitText("#how-to-pay", "Pay at the door instead: " + sum);
-    worker.awaitText(Workers.card(order), "NO LONGER PAID: collect " + sum);
-    worker.awaitText(Workers.card(order), "is outdated");
+    worker.awaitText(Workers.card(order), "NO LONGER PAID: " + sum + " to pay");
+    worker.awaitText(Workers.card(order), "is out of date");
     worker.awaitText("#no-longer-paid", worker.text(Workers.press(order, "open")));
     look(worker, "lapsed");
     worker.click(Workers.press(order, "open"));
-    assertThat(print(order)).contains("NO LONGER PAID: collect " + sum);
+    assertThat(print(order)).contains("NO LONGER PAID: " + sum + " to pay");
     worker.click(Workers.pressOpened(order, "close"));
     worker.awaitGone(".outdated");
   }
@@ -139,7 +139,7 @@ class PayOnlineTest {
     String back = ledger.payment(order).terms().cancelUrl();
     customer.beforePages(HOLD_PATIENCE);
     customer.visit(back);
-    customer.awaitText("#awaiting", "Checking whether you have paid");
+    customer.awaitText("#awaiting", "Checking your payment");
     customer.awaitTrue("document.querySelector('[data-door]') !== null");
     assertThat(customer.isShown("#pay-now, [data-door]")).isFalse();
 
@@ -149,7 +149,7 @@ class PayOnlineTest {
 
     worker.visit(back);
     worker.awaitText("h1", "This order was placed elsewhere");
-    worker.awaitText("main", "cannot tell whether it is paid");
+    worker.awaitText("main", "cannot show this order or its payment status");
   }
 
   @Test
@@ -171,7 +171,7 @@ class PayOnlineTest {
     worker.click(Workers.pressOpened(order, "shorten"));
     worker.type("[data-left='1']", "0");
     worker.type("#short-" + order + "-why", "None left, sorry", Keys.ENTER);
-    String apart = "Taken off, do not pack: ";
+    String apart = "Removed, do not pack: ";
     worker.awaitText("[data-opened]", apart);
     assertThat(worker.text("[data-opened]")).doesNotContain("0 \u00d7");
     assertThat(print(order)).contains(apart).doesNotContain("0 \u00d7");
@@ -184,7 +184,7 @@ class PayOnlineTest {
     String[] owner = Workers.session(home, "Olga");
     List.of("prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
     customer.awaitText("[aria-current=step]", "Ready");
-    customer.awaitText("#shortened", "has taken dishes off your order: None left, sorry");
+    customer.awaitText("#shortened", "has removed items from your order: None left, sorry");
   }
 
   private void openBoard() {
@@ -199,7 +199,7 @@ class PayOnlineTest {
     Customer.toCheckout(customer);
     Customer.sayWhere(customer);
     customer.click("input[value=ONLINE]");
-    customer.awaitText("#how-to-pay", "held now, and taken when the food is ready");
+    customer.awaitText("#how-to-pay", "a hold on your card now, and charge it when your food is ready");
 
     customer.picture("pay-checkout");
     customer.stopTimers(Customer.PAYING_MILLIS);
@@ -211,7 +211,7 @@ class PayOnlineTest {
 
   private void goBackWithoutPaying(String order) {
     customer.driver().navigate().back();
-    customer.awaitText("#awaiting", "The restaurant has not seen this order yet");
+    customer.awaitText("#awaiting", "This order has not been sent to the restaurant yet");
     look(customer, "waiting");
     assertThat(customer.url()).endsWith("/#/order/" + order);
     String board = home + "/v1/restaurants/" + Customer.RESTAURANT + "/orders?status=all";
@@ -235,7 +235,7 @@ class PayOnlineTest {
     worker.awaitText("[data-opened]", "(was ");
     long pence =
         Workers.seen(home, order, Workers.session(home, "Olga")).path("totalPence").asLong();
-    customer.awaitText("#how-to-pay", "Only " + pounds(pence) + " is taken when the food is ready");
+    customer.awaitText("#how-to-pay", "Only " + pounds(pence) + " will be charged when your food is ready");
     worker.click(Workers.pressOpened(order, "prepare"));
     worker.click(Workers.pressOpened(order, "ready"));
     customer.awaitText("#how-to-pay", "Paid online: " + pounds(pence));
@@ -285,7 +285,7 @@ class PayOnlineTest {
     worker.awaitText(".money-trouble", "owes the customer \u00a30.60");
     worker.click(Workers.pressOpened(order, "repaid"));
     worker.click("dialog[aria-labelledby=question] .main");
-    customer.awaitText(".refunds", "given back by the restaurant itself");
+    customer.awaitText(".refunds", "refunded directly by the restaurant");
     assertThat(customer.isShown("#owed")).isFalse();
   }
 

@@ -155,7 +155,7 @@ class PhotoPageTest {
 
     openLeekPie();
     choose(".photo-field input", painted("b.jpg", "image/jpeg", 0.9, 400, "#00ff00", false));
-    browser.awaitText(".photo-field", "b.jpg has arrived");
+    browser.awaitText(".photo-field", "b.jpg uploaded");
     Workers.look(browser, "a dish with a photo");
     browser.click("#save-dish");
     browser.find(".dishes");

@@ -22,6 +22,6 @@ class PlaygroundPayTest {
     Customer.fillBasket(browser, cluster.frontEnd(1));
     Customer.toCheckout(browser);
     browser.click("input[value=ONLINE]");
-    browser.awaitText(".playground", "no money moves");
+    browser.awaitText(".playground", "no real payments are taken");
   }
 }

@@ -70,7 +70,7 @@ class PrivacyPageTest {
     String reject = home + "/v1/orders/" + order + "/reject";
     String number =
         Customer.post(reject, "{\"reason\":\"Sorry, Ada\"}", owner).path("number").asText();
-    browser.awaitText("#progress", "Your data is erased.", ERASED_MAX);
+    browser.awaitText("#progress", "Your data has been erased.", ERASED_MAX);
     assertThat(browser.url()).isEqualTo(bookmark);
     assertThat(stored()).doesNotContain(guest, order);
     assertThat(browser.driver().manage().getCookies().toString()).doesNotContain(guest);
@@ -124,7 +124,7 @@ class PrivacyPageTest {
     browser.awaitTrue("location.hash === '#/orders'");
     String guest = (String) browser.run("return JSON.parse(localStorage['grapevine.guest'])");
     browser.click("#account-link");
-    browser.click("//a[.='See or erase your data']");
+    browser.click("//a[.='View or erase your data']");
     browser.click("#see");
     browser.awaitText("#data-account", "Bea Lovelace");
 
@@ -135,7 +135,7 @@ class PrivacyPageTest {
     assertThat(browser.complaints()).singleElement().asString().contains("/v1/erasures");
     browser.type("#password", Workers.PASSWORD, Keys.ENTER);
     browser.click(YES);
-    browser.awaitText("#progress", "Your data is erased.", ERASED_MAX);
+    browser.awaitText("#progress", "Your data has been erased.", ERASED_MAX);
     assertThat(stored()).doesNotContain("Bea", "session", guest);
     assertThat(browser.complaints()).isEmpty();
 
@@ -144,7 +144,7 @@ class PrivacyPageTest {
     browser.click("#log-in");
     browser.type("input[name=name]", "Bea Lovelace");
     browser.type("input[name=password]", Workers.PASSWORD, Keys.ENTER);
-    browser.awaitShown("Name or password is wrong.");
+    browser.awaitShown("Incorrect username or password.");
   }
 
   /** The answer is that of a later release, for somebody who has ordered for years. */

@@ -88,9 +88,9 @@ class PushPageTest {
   void a_guest_is_told_of_the_next_step_and_a_message_that_cannot_be_read_shows_too()
       throws Exception {
     String order = Customer.order(browser, home);
-    browser.awaitText("#push", "Tell me when it changes");
+    browser.awaitText("#push", "Get order updates");
     assertThat(browser.run("return asked")).isEqualTo(0L);
-    switchOn("when your orders change");
+    switchOn("order updates on this device");
     Workers.look(browser, "an order with notifications");
     browser.picture("push-order");
 
@@ -100,7 +100,7 @@ class PushPageTest {
     deliver(message.toString());
     assertThat(shown("Your order is accepted")).isEqualTo(home + "/#/order/" + order);
     deliver("no JSON");
-    assertThat(shown("There is news")).isEqualTo(home + "/");
+    assertThat(shown("You have an update")).isEqualTo(home + "/");
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -109,7 +109,7 @@ class PushPageTest {
       throws Exception {
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(home + "/kitchen#/inbox/" + Customer.RESTAURANT);
-    switchOn("also while the screen is off");
+    switchOn("even when the screen is off");
     Workers.look(browser, "a kitchen with notifications");
     List<String> before = subscriptions(owner);
     assertThat(before).hasSize(1);
@@ -134,9 +134,9 @@ class PushPageTest {
     String[] carl = Workers.session(home, "Carl");
     Workers.logIn(browser, home + "/courier", "Carl");
     chooseDistricts("LS6");
-    switchOn("of offers in LS6");
+    switchOn("for deliveries in LS6");
     chooseDistricts("DH1");
-    browser.awaitText("#push-switch", "of offers in DH1");
+    browser.awaitText("#push-switch", "for deliveries in DH1");
     browser.awaitTrue("localStorage['grapevine.push'].includes('DH1')");
     Workers.look(browser, "a courier with notifications");
     browser.picture("push-courier");
@@ -145,7 +145,7 @@ class PushPageTest {
     assertThat(service.messageAt("/courier1").path("path").asText()).isEqualTo("/courier#/");
 
     browser.click("#push");
-    browser.awaitText("#push", "Tell me of offers nearby");
+    browser.awaitText("#push", "Get alerts for nearby deliveries");
     assertThat(subscriptions(carl)).isEmpty();
     assertThat(browser.run("return localStorage['/courier']")).isNull();
     assertThat(browser.complaints()).isEmpty();
@@ -156,14 +156,14 @@ class PushPageTest {
     Workers.account(home, "Cleo", "COURIER");
     permit("denied");
     Workers.logIn(browser, home + "/courier", "Cleo");
-    tap("allow them in the settings");
+    tap("Allow them in your browser or phone settings");
     browser.run("delete window.PushManager");
     tap("use a newer browser");
     browser.run("navigator.standalone = false");
     tap("Add to Home Screen");
 
     Workers.logIn(browser, home.replace("127.0.0.1", Browser.PLAIN_HOST) + "/courier", "Cleo");
-    tap("https address");
+    tap("over https");
     assertThat(subscriptions(Workers.session(home, "Cleo"))).isEmpty();
   }
 
@@ -208,7 +208,7 @@ class PushPageTest {
 
   private void switchOn(String promise) {
     tap(promise);
-    assertThat(browser.text("#push")).isEqualTo("Switch notifications off");
+    assertThat(browser.text("#push")).isEqualTo("Turn off notifications");
   }
 
   private void tap(String answer) {

@@ -74,10 +74,10 @@ class ReceiptPageTest {
         PayOnlineTest.pounds(collectedPence - corrected.path("totalPence").asLong());
 
     browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
-    browser.awaitText("#refunds", "Give back " + difference);
+    browser.awaitText("#refunds", "Refund " + difference);
     browser.type("#find", "Ada", Keys.ENTER);
     browser.click("#found [data-do=open]");
-    browser.awaitText(".money-trouble", "Give the customer " + difference + " back");
+    browser.awaitText(".money-trouble", "Refund the customer " + difference);
     browser.click(Workers.pressOpened(order, "refund"));
     browser.click(Workers.pressOpened(order, "refund-difference"));
     browser.type("[data-refund=reason]", "Missing", Keys.ENTER);
@@ -86,7 +86,7 @@ class ReceiptPageTest {
     browser.awaitText(
         "#found",
         PayOnlineTest.pounds(collectedPence) + " paid \u00b7 " + difference + " refunded");
-    browser.awaitText("#ways", "Given back by hand");
+    browser.awaitText("#ways", "Refunded manually");
     assertThat(browser.count("#refunds p")).isZero();
     browser.picture("cash-book");
 

@@ -39,13 +39,13 @@ class SetUpPageTest {
     browser.click("#save-join");
 
     chooseTheBusiness();
-    leaveAndGoOn("enter your restaurant");
+    leaveAndGoOn("add your restaurant");
     browser.type("#name", "Hyde <b>Pies");
     browser.type("#postcode", "ls62ue");
     browser.type("#districts", "ls6, 7");
     browser.click("#save-open");
     browser.awaitText("h1", "Hours and delivery");
-    leaveAndGoOn("say when you open");
+    leaveAndGoOn("set your opening hours");
     giveHoursAndFee();
     String fromFile = browser.property("#from-file", "href");
     browser.click("#new-dish");
@@ -128,7 +128,7 @@ class SetUpPageTest {
     assertThat(Workers.seen(home, order, Workers.session(home, "Boss")).path("drivers").asText())
         .isEqualTo("OWN");
     browser.click("#account-link");
-    browser.awaitText("#main", "To the office");
+    browser.awaitText("#main", "Go to the office");
     assertThat(browser.count("#restaurant")).as("nobody is asked for an id").isZero();
   }
 

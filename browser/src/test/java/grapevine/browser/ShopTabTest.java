@@ -25,7 +25,7 @@ class ShopTabTest {
     Workers.logIn(browser, home + "/kitchen", "Olga");
 
     browser.visit(home + "/kitchen#/shop/" + Customer.RESTAURANT);
-    browser.awaitText("#shop-link", "only on this computer");
+    browser.awaitText("#shop-link", "only work on this computer");
     browser.type("#shop-address", "Olga's Burgers");
     browser.click("#save-address");
     browser.awaitText("#address-said", home + "/r/olgas-burgers");

@@ -47,7 +47,7 @@ class StaffPageTest {
     browser.click(Workers.press(order, "accept"));
     browser.find("[data-column=Accepted] " + Workers.card(order));
     assertThat(tabs())
-        .contains("Orders", "Telephone", "Menu", "Hours", "Reviews", "Past")
+        .contains("Orders", "Telephone", "Menu", "Hours", "Reviews", "History")
         .doesNotContain("Delivery", "Vouchers", "Profile", "Staff");
     view("menu");
     browser.find("[data-stock]");
@@ -59,7 +59,7 @@ class StaffPageTest {
     browser.find("#find");
     assertThat(browser.count("#takings")).isZero();
     view("terms");
-    browser.awaitText("h1", "Not part of your job");
+    browser.awaitText("h1", "You do not have access to this page");
     assertThat(browser.complaints()).isEmpty();
 
     Customer.send("PUT", restaurant + "/staff/Cem", "{\"job\":\"MANAGER\"}", owner);
@@ -69,7 +69,7 @@ class StaffPageTest {
     browser.click(Workers.press(order, "open"));
     browser.awaitText("[data-opened]", "1 North Road");
     Customer.send("DELETE", restaurant + "/staff/Cem", "", owner);
-    browser.awaitText("h1", "You no longer work in this kitchen");
+    browser.awaitText("h1", "You no longer have access to this kitchen");
     assertThat(everything()).doesNotContain("Ada King", "1 North Road");
     assertThat(tabs()).isEmpty();
     Workers.look(browser, "a removed cook's page");
@@ -94,7 +94,7 @@ class StaffPageTest {
     browser.awaitText("#people", "Zo\u00eb Day");
     browser.click("[data-person=Kim] option[value=MANAGER]");
     browser.click("[data-person=Kim] [data-do=save]");
-    browser.awaitText("#people-said", "Kim is a manager now");
+    browser.awaitText("#people-said", "Kim is now a manager");
     Workers.look(browser, "staff");
     browser.picture("staff");
     browser.click("[data-person=Kim] [data-do=remove]");
@@ -126,12 +126,12 @@ class StaffPageTest {
     browser.find("[data-driver=Dev]");
     Workers.look(browser, "choice of the driver");
     browser.click("[data-driver=Dev]");
-    browser.awaitText(card, "Dev takes it");
+    browser.awaitText(card, "Dev is delivering");
     browser.click(Workers.press(order, "take-back"));
     browser.awaitText(card, "No courier yet");
     browser.click(Workers.press(order, "take-out"));
     browser.awaitText("[data-column='On the way'] " + card, "1 North Road");
-    browser.awaitText(card, "At the door: Gate 4711 <b>");
+    browser.awaitText(card, "Delivery instructions: Gate 4711 <b>");
     Workers.look(browser, "an order that the owner takes out");
     browser.picture("kitchen-takes-out");
     browser.click(Workers.press(order, "deliver"));
@@ -144,7 +144,7 @@ class StaffPageTest {
     browser.visit(home + "/#/order/" + order);
     browser.awaitText("#status", "Completed");
     browser.click(".order summary");
-    browser.awaitText(".order details", "The restaurant will bring it to you itself");
+    browser.awaitText(".order details", "The restaurant will deliver your order");
     browser.awaitText(".order details", "The restaurant is finding another driver");
     assertThat(browser.complaints()).isEmpty();
   }
@@ -163,7 +163,7 @@ class StaffPageTest {
 
     Customer.send("PUT", restaurant + "/staff/Wim", "{\"job\":\"DRIVER\"}", owner);
     browser.click("#ours " + Workers.press(order, "claim"));
-    browser.awaitText("#mine " + Workers.card(order), "At the door: Gate 4711 <b>");
+    browser.awaitText("#mine " + Workers.card(order), "Delivery instructions: Gate 4711 <b>");
     assertThat(browser.count("#area, #free")).isZero();
     assertThat(everything()).contains("1 North Road").doesNotContain("Extra hot");
     Workers.look(browser, "a driver's deliveries");
@@ -183,7 +183,7 @@ class StaffPageTest {
     browser.visit(home + "/courier#/");
     browser.find("#mine " + Workers.card(handed));
     Workers.move(home, handed, "take-back", owner);
-    browser.awaitText("#said", "is no longer yours");
+    browser.awaitText("#said", "is no longer assigned to you");
     Customer.post(handOver, "{\"driver\":\"Wim\"}", owner);
     browser.visit(home + "/courier#/order/" + handed);
     browser.awaitText("#main", "Gate 4711");
@@ -205,7 +205,7 @@ class StaffPageTest {
     browser.awaitText("#old-password-wrong", "The old password is wrong");
     Workers.look(browser, "change of the password");
     browser.type("#old-password", Workers.PASSWORD, Keys.ENTER);
-    browser.awaitText("dialog", "Your password is changed");
+    browser.awaitText("dialog", "Your password has been changed");
     browser.click("dialog [data-do=close]");
     browser.click("#restaurants a");
     browser.awaitText("#live", "Live");

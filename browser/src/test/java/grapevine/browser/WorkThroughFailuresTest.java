@@ -30,7 +30,7 @@ class WorkThroughFailuresTest {
       browser.awaitText("#live", "Live");
       browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
       cluster.closeFrontEnd(1);
-      browser.awaitText("#banner", "now uses another server", SEEN_MAX);
+      browser.awaitText("#banner", "has switched to a different one", SEEN_MAX);
       String order = Workers.order(second, customer);
       browser.awaitText("#calling", "New order", SEEN_MAX);
       browser.click(Workers.press(order, "accept"));

@@ -1,4 +1,4 @@
-// Builds elements without markup, so that names of processes are never read as HTML.
+// Builds DOM elements without parsing markup, so that process names are never interpreted as HTML.
 
 const SVG = 'http://www.w3.org/2000/svg';
 

@@ -1,5 +1,5 @@
-// Draws a space-time diagram: a line for each process, with time going to the right, and an arrow for each message.
-// All steps stand at the same distance, however much time passed between them.
+// Draws a space-time diagram: a line for each process, with time running to the right, and an arrow for each message. Steps are
+// evenly spaced, however much time passed between them.
 
 import {el, svg} from './dom.js';
 

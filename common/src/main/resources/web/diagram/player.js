@@ -1,4 +1,4 @@
-// Plays a space-time diagram: step by step, backwards and forwards, with one update lit if the reader wants that.
+// Plays a space-time diagram step by step, forwards or backwards, and can highlight the steps of one update.
 
 import {el, say} from './dom.js';
 import {complete, listOf, Picture, sentenceOf} from './picture.js';
@@ -30,7 +30,7 @@ export class Player {
       el('div', {class: 'controls'},
         el('button', {type: 'button', onclick: () => this.goTo(this.#now - 1)}, 'Back'), this.#play,
         el('button', {type: 'button', onclick: () => this.goTo(this.#now + 1)}, 'Next'), this.#place,
-        el('label', {}, 'Light ', this.#lit)),
+        el('label', {}, 'Highlight ', this.#lit)),
       this.#all);
     this.#all.addEventListener('toggle', () => this.#listAll());
     new ResizeObserver(() => this.#draw()).observe(drawing);

@@ -1,4 +1,4 @@
-// The view for logging in, and for the account.
+// The customer's account view: the login form for guests, or links and settings for a logged-in customer.
 
 import {addressList} from '../contacts/addresses.js';
 import {emailPanel} from '../contacts/email.js';
@@ -9,7 +9,7 @@ import {address, go} from '../shared/router.js';
 import {loginForm, whoIsIn} from './login.js';
 
 const WORK = {
-  RESTAURANT: ['/kitchen', 'To your kitchen', 'pot'], COURIER: ['/courier', 'To your deliveries', 'bike'], OPERATOR: ['/office', 'To the office', 'home'],
+  RESTAURANT: ['/kitchen', 'Go to your kitchen', 'pot'], COURIER: ['/courier', 'Go to your deliveries', 'bike'], OPERATOR: ['/office', 'Go to the office', 'home'],
 };
 
 export async function accountView({again, leaving}) {
@@ -17,13 +17,13 @@ export async function accountView({again, leaving}) {
   if (!me) {
     return [
       h('h1', {}, 'Log in or sign up'),
-      h('p', {class: 'soft'}, 'You can order without an account. With an account you see your orders on all your devices, including those you placed here as a guest.'),
+      h('p', {class: 'soft'}, 'You can order without an account. With an account you can see your orders on all your devices, including those you placed here as a guest.'),
       loginForm({done: (_, hasAddress) => leaving.aborted || go(address(hasAddress ? 'account' : 'orders'))}),
     ];
   }
   const item = ([href, label, icon]) => h('li', {}, h('a', {href, 'data-icon': icon}, label));
   const links = h('ul', {class: 'panel ways-on'},
-    [[address('orders'), 'Your orders', 'receipt'], [address('favourites'), 'Your favourites', 'heart'], ['/privacy', 'See or erase your data', 'info'], WORK[me.role]].filter(Boolean).map(item));
+    [[address('orders'), 'Your orders', 'receipt'], [address('favourites'), 'Your favourites', 'heart'], ['/privacy', 'View or erase your data', 'info'], WORK[me.role]].filter(Boolean).map(item));
   // Not awaited, because logging out must work without a connection.
   recheckRights().then(() => me.role !== 'RESTAURANT' && kitchens().length > 0 && links.append(item(WORK.RESTAURANT)));
   return h('div', {class: 'account'}, h('h1', {}, 'Your account'), whoIsIn(again), links, emailPanel(me, leaving), addressList(leaving));

@@ -1,9 +1,9 @@
-// "Forgot your password?": a link by e-mail, or from the operator.
+// The "Forgot your password?" dialog. It emails a reset link, or refers the user to the operator if the site sends no email.
 
 import {get, post} from '../shared/api.js';
 import {answerOf, button, field, fill, h, notice, submitted} from '../shared/dom.js';
 
-const OPERATOR = 'Ask the people who run this site for a link with which you choose a new password.';
+const OPERATOR = 'Ask the site operator for a password reset link.';
 
 /** @param name () => the name that is known so far */
 export const forgotten = name => h('p', {class: 'forgotten'},
@@ -11,16 +11,16 @@ export const forgotten = name => h('p', {class: 'forgotten'},
 
 async function askForLink(known) {
   const settings = await get('/v1/settings', {patience: 0}).catch(() => ({}));
-  const name = field('Name or e-mail address', {id: 'forgotten-name', required: true, autocomplete: 'username', value: known}, 'The name with which you log in, or the address that you have confirmed for your account.');
+  const name = field('Username or email address', {id: 'forgotten-name', required: true, autocomplete: 'username', value: known}, 'Your username, or the confirmed email address of your account.');
   const close = label => button(label, () => dialog.close(), {class: 'quiet', 'data-do': 'close'});
-  const send = button('Mail me a link', async () => {
+  const send = button('Send reset link', async () => {
     name.say('');
     try {
       if (form.reportValidity()) {
         await post('/v1/password-resets', {name: name.input.value.trim()});
         const done = close('Close');
-        fill(form, notice('info', h('p', {}, 'If the account has a confirmed e-mail address, a link is on its way there. It works for an hour. The mail also has the account’s name.')),
-          h('p', {class: 'hint'}, `No mail? Look in your spam folder. We send three links, and then one an hour. Still none? ${OPERATOR}`), done);
+        fill(form, notice('info', h('p', {}, 'If the account has a confirmed email address, we have sent a link to it. The link is valid for an hour. The email also includes your username.')),
+          h('p', {class: 'hint'}, `No email? Check your spam folder. You can request three links, then one an hour. Still nothing? ${OPERATOR}`), done);
         done.focus();
       }
     } catch (problem) {

@@ -1,17 +1,17 @@
-// Changes the password of whoever is logged in.
+// The dialog in which the logged-in user changes their password.
 
 import {account, put} from '../shared/api.js';
 import {answerOf, button, complaint, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {forgotten} from './forgotten.js';
 
 export function changePassword() {
-  const old = field('Your password now', {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
+  const old = field('Current password', {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
   const next = field('New password', {id: 'new-password', type: 'password', required: true, autocomplete: 'new-password'},
     'Use at least 8 characters. Three words are easy to remember.');
   const shown = h('label', {class: 'choice'},
     h('input', {type: 'checkbox', onchange: event => (next.input.type = event.target.checked ? 'text' : 'password')}), 'Show the new password');
   const said = h('div', {'aria-live': 'assertive'});
-  const press = h('button', {type: 'submit', class: 'main', id: 'save-password'}, 'Change it');
+  const press = h('button', {type: 'submit', class: 'main', id: 'save-password'}, 'Change password');
   const close = label => button(label, () => dialog.close(), {class: 'quiet', 'data-do': 'close'});
   const save = async () => {
     [old, next].forEach(each => each.say(''));
@@ -19,7 +19,7 @@ export function changePassword() {
     try {
       await put('/v1/password', {oldPassword: old.input.value, password: next.input.value});
       const done = close('Close');
-      fill(form, notice('good', h('p', {}, 'Your password is changed. You are logged out on all other devices.')), done);
+      fill(form, notice('good', h('p', {}, 'Your password has been changed. You have been logged out on all other devices.')), done);
       done.focus();
     } catch (problem) {
       const wrong = {'/oldPassword': old, '/password': next}[problem.document?.pointer];

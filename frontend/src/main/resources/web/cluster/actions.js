@@ -1,4 +1,4 @@
-// The operators' controls: the status of a replica manager, and injected faults.
+// The operator's controls on the cluster page: setting a replica manager's status and injecting faults.
 
 import {$, el, say} from '../diagram/dom.js';
 import {timeLimit} from '../shared/old-browsers.js';
@@ -9,7 +9,7 @@ const SEND_MILLIS = 5000;
 // The status pages show a new fault within a second.
 const KNOWN_MILLIS = 2500;
 const PRESSED = 'button, select, input';
-const DELAYS = {'500': 'late by 0.5 s', '3000': 'late by 3 s', '10000': 'late by 10 s'};
+const DELAYS = {'500': 'delayed by 0.5 s', '3000': 'delayed by 3 s', '10000': 'delayed by 10 s'};
 
 export class Actions {
   #rights = JSON.parse(sessionStorage.getItem(KEPT) ?? 'null');
@@ -57,12 +57,12 @@ export class Actions {
   breakers(frame, name) {
     const faults = this.#faultsOf(frame, name);
     if (!faults) {
-      return [frame.playground ? `${name} does not answer. It starts again in a few seconds.` : `${name} does not answer. Start it again with ./launch.sh --detach.`];
+      return [frame.playground ? `${name} is not responding. It will restart in a few seconds.` : `${name} is not responding. Restart it with ./launch.sh --detach.`];
     }
     return [
       surely(`Kill ${name}`, `Really kill ${name}?`, () => this.#setChaos(name, {killed: true})),
       el('button', {type: 'button', onclick: () => this.#setChaos(name, {...faults, gossipPaused: !faults.gossipPaused})},
-        faults.gossipPaused ? `Let ${name} gossip again` : `Pause ${name}'s gossip`)];
+        faults.gossipPaused ? `Resume ${name}'s gossip` : `Pause ${name}'s gossip`)];
   }
 
   // A click can come before the status page shows the effect of the one before.
@@ -78,7 +78,7 @@ export class Actions {
     status.addEventListener('change', () => this.#setStatus(name, status.value));
     const controls = [el('div', {class: 'side-by-side'},
       el('button', {type: 'button', class: 'drain', onclick: () => this.#setStatus(name, isDrained ? 'AUTO' : 'OFFLINE')},
-        isDrained ? `Let ${name} take calls` : `Drain ${name}`), status)];
+        isDrained ? `Return ${name} to service` : `Drain ${name}`), status)];
     if (details?.chaos) {
       controls.push(el('div', {class: 'chaos'}, this.#chaos(name, details.chaos, peers)));
     }
@@ -114,7 +114,7 @@ export class Actions {
   #setChaos(name, chaos) {
     const faults = chaos.killed ? null : {gossipPaused: false, cut: [], delayMillis: {}, ...chaos};
     this.#faults.set(name, {faults, at: performance.now()});
-    const done = chaos.killed ? `${name} was killed.` : `The faults of ${name} are set.`;
+    const done = chaos.killed ? `${name} was killed.` : `Injected faults updated for ${name}.`;
     this.#instruct(`/v1/cluster/replicas/${name}/chaos`, chaos, done);
   }
 
@@ -124,7 +124,7 @@ export class Actions {
   }
 
   async #send(path, body, done) {
-    say($('action-result'), 'Sending …');
+    say($('action-result'), 'Sending…');
     const result = await send('PUT', path, body, this.#rights);
     say($('action-result'), result.isDone ? done : result.text);
     if (result.status === 401) {
@@ -137,7 +137,7 @@ export class Actions {
       $('operator').replaceChildren(
         el('p', {}, `Logged in as ${this.#rights.name}. Use the controls on the cards. The front end logs each action.`),
         el('button', {type: 'button', id: 'log-out', onclick: () => this.#logOut()}, 'Log out'),
-        el('p', {class: 'soft'}, 'Passwords are changed on ', el('a', {href: '/#/account'}, 'the page of your account'), ', which also says what to do if one is forgotten.'));
+        el('p', {class: 'soft'}, 'You can change your password on ', el('a', {href: '/#/account'}, 'your account page'), ', which also explains how to reset a forgotten one.'));
       return;
     }
     const name = el('input', {id: 'operator-name', autocomplete: 'username', required: true});
@@ -175,7 +175,7 @@ export class Actions {
     if (rights.header[0] === 'Authorization') {
       const result = await send('DELETE', '/v1/sessions', undefined, rights);
       say($('action-result'), result.isDone || result.status === 401 ? 'Logged out.'
-        : 'Logged out on this page. The session expires by itself.');
+        : 'Logged out on this page. The session will expire automatically.');
     }
   }
 
@@ -203,7 +203,7 @@ async function send(method, path, body, rights) {
     const json = await answer.json();
     return {isDone: answer.ok, status: answer.status, body: json, text: answer.ok ? '' : `${json.title}. ${json.detail}`};
   } catch {
-    return {isDone: false, status: 0, body: {}, text: 'This front end does not answer. Check whether the action was done, and try again.'};
+    return {isDone: false, status: 0, body: {}, text: 'This front end is not responding. Check whether the action took effect, then try again.'};
   }
 }
 

@@ -89,9 +89,9 @@ function detailed(name, details, frames) {
       + (details.callsRefused + details.callsTooLate > 0 ? `, ${details.callsRefused + details.callsTooLate} refused` : ''),
     Latency: details.p95Micros === null ? 'no calls in the last minute' : `95 % within ${(details.p95Micros / 1000).toFixed(1)} ms`,
     Gossip: `${plural(sent, 'message')} sent with ${plural(records, 'record')}${lost}`,
-    'Second disk': details.degraded ? 'its newest records are only on its own disk' : 'all that it shows is on two disks',
+    'Second disk': details.degraded ? 'its newest records are only on its own disk' : 'every record it serves is on two disks',
     'Open data': details.providers.every(it => it.state === 'OFFLINE') ? 'not used'
-      : open.length === 0 ? 'all sources answer' : open.map(it => `${it.provider}: circuit breaker ${it.state}`).join(', '),
+      : open.length === 0 ? 'all sources are responding' : open.map(it => `${it.provider}: circuit breaker ${it.state}`).join(', '),
   };
 }
 
@@ -111,7 +111,7 @@ function stateOf(details) {
     parts.push(`cut from ${chaos.cut.join(', ')}`);
   }
   for (const [peer, millis] of Object.entries(chaos?.delayMillis ?? {})) {
-    parts.push(`${peer} ${millis} ms late`);
+    parts.push(`link to ${peer} delayed by ${millis} ms`);
   }
   if (details?.diverged) {
     parts.push(`DIVERGED ${details.diverged}`);
@@ -120,17 +120,17 @@ function stateOf(details) {
 }
 
 function lastHeard(replica) {
-  return replica.lastHeardMillis === null ? 'has never answered' : `silent for ${Math.round(replica.lastHeardMillis / 1000)} s; the numbers are from before`;
+  return replica.lastHeardMillis === null ? 'has never answered' : `silent for ${Math.round(replica.lastHeardMillis / 1000)} s; showing its last known figures`;
 }
 
 function reason(held) {
   const what = held.kind === 'UPDATE' ? 'An update' : 'A query';
   if (held.awaited.length === 0) {
-    return `${what} waits until the other replica managers have reported.`;
+    return `${what} is waiting until the other replica managers have reported.`;
   }
   const awaited = held.awaited.map(it => `${it.component} ${it.wanted} (here ${it.here})`);
   const either = held.awaited.length > 1 && held.awaited.every(it => it.alternative);
-  return `${what} waits for ${either ? 'one of ' : ''}${awaited.join(either ? ', ' : ' and ')}; times out in ${(held.millisLeft / 1000).toFixed(1)} s.`;
+  return `${what} is waiting for ${either ? 'one of ' : ''}${awaited.join(either ? ', ' : ' and ')}; times out in ${(held.millisLeft / 1000).toFixed(1)} s.`;
 }
 
 function rate(frames, name, pick) {

@@ -1,4 +1,4 @@
-// A chart of the records that each replica manager lacked in the last minutes.
+// A chart of how many records each replica manager was behind over the last few minutes.
 
 import {plural, say, svg} from '../diagram/dom.js';
 import {lag, maxima} from './frames.js';
@@ -42,7 +42,7 @@ export function drawCurve(box, text, frames) {
     svg('text', {x: WIDTH - 4, y: HEIGHT - 4, 'text-anchor': 'end'}, 'shown'),
     lines, names));
   const now = Math.max(0, ...Object.values(points[points.length - 1].lags));
-  say(text, `Records that a replica manager has not applied yet. At this moment ${plural(now, 'record')} at most; the highest value shown is ${worst}.`);
+  say(text, `Records that a replica manager has not applied yet. Currently at most ${plural(now, 'record')}; the highest value shown is ${worst}.`);
 }
 
 // The value stays constant until the next frame.

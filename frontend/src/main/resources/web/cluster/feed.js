@@ -1,4 +1,4 @@
-// The list of events, found by comparing each frame with the one before.
+// The cluster page's event log, built by comparing each snapshot of the cluster with the previous one.
 
 import {el, plural} from '../diagram/dom.js';
 import {isHeard, lag} from './frames.js';
@@ -57,7 +57,7 @@ function changes(old, replica) {
   const lines = [];
   const {name} = replica;
   if (isHeard(old) !== isHeard(replica)) {
-    return [isHeard(replica) ? {text: `${name} answers again`, mood: 'good'} : {text: `${name} no longer answers`, mood: 'bad'}];
+    return [isHeard(replica) ? {text: `${name} is responding again`, mood: 'good'} : {text: `${name} has stopped responding`, mood: 'bad'}];
   }
   if (isHeard(replica) && old.status !== replica.status) {
     lines.push({text: `${name} changed from ${old.status} to ${replica.status}`, mood: replica.status === 'ACTIVE' ? 'good' : 'warn'});
@@ -73,7 +73,7 @@ function changes(old, replica) {
   const held = replica.heldUpdates + replica.heldQueries;
   const wasHeld = old.heldUpdates + old.heldQueries;
   if (held > 0 !== wasHeld > 0) {
-    lines.push(held > 0 ? {text: `${name} holds back ${plural(held, 'call')}`, mood: 'warn'} : {text: `${name} no longer holds back calls`, mood: 'good'});
+    lines.push(held > 0 ? {text: `${name} is holding back ${plural(held, 'call')}`, mood: 'warn'} : {text: `${name} is no longer holding back calls`, mood: 'good'});
   }
   return lines;
 }

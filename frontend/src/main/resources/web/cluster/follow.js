@@ -35,10 +35,10 @@ export class Follow {
     this.#looks = 0;
     $('follow-table').hidden = true;
     if (/^o-[a-z2-7]{26}$/.test(order)) {
-      say($('follow-text'), `Looking for ${order} …`);
+      say($('follow-text'), `Looking for ${order}…`);
       void this.#look(order);
     } else {
-      say($('follow-text'), 'This is not the id of an order. An id begins with o- and has 28 characters. The order\'s page shows it.');
+      say($('follow-text'), 'This is not an order ID. An ID begins with o- and has 28 characters. You can find it on the order page.');
     }
   }
 
@@ -56,7 +56,7 @@ export class Follow {
         say($('follow-text'), `${found.title}. ${found.detail}`);
       }
     } catch {
-      say($('follow-text'), 'This front end does not answer; trying again.');
+      say($('follow-text'), 'This front end is not responding. Retrying.');
     }
     if (!isOver && order === this.#order && ++this.#looks < LOOKS_MAX) {
       this.#timer = setTimeout(() => this.#look(order), LOOK_MILLIS);
@@ -70,7 +70,7 @@ export class Follow {
       el('th', {scope: 'row'}, place.name),
       place.answered
         ? [step(place.received, place.receivedAt, first), step(place.applied, place.appliedAt, first), step(place.knownByAll)]
-        : el('td', {colspan: 3}, 'does not answer'),
+        : el('td', {colspan: 3}, 'not responding'),
       el('td', {}, place.records.map(it => `${it.origin} ${it.number}`).join(', '))));
     const head = ['where', 'received', 'applied', 'known by all', 'records'].map(text => el('th', {scope: 'col'}, text));
     $('follow-table').replaceChildren(el('thead', {}, el('tr', {}, head)), el('tbody', {}, rows));
@@ -79,7 +79,7 @@ export class Follow {
     const applied = places.filter(it => it.applied).length;
     say($('follow-text'), `${found.orderId}: on disk at ${received} of ${places.length}, applied at ${applied}`
       + (found.knownEverywhere ? '; known everywhere. ' : '. ')
-      + 'Times count from the first replica manager that received it, by each one\'s own clock.');
+      + 'Times are relative to the first replica manager to receive the order. Each is measured on that replica manager\'s own clock.');
     return places.every(it => it.applied && it.knownByAll);
   }
 }

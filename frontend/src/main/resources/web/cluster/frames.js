@@ -1,4 +1,4 @@
-// Keeps the last frames, and derives figures and texts from them.
+// Keeps the most recent snapshots of the cluster ("frames"), and derives figures and summary texts from them.
 
 const FRAMES_MAX = 900;
 const SILENT_MILLIS = 2000;
@@ -77,7 +77,7 @@ export function perSecond(now, before, millis) {
 export function sentence(frame) {
   const all = frame.cluster.replicaManagers;
   const heard = all.filter(isHeard);
-  const parts = [`${heard.length} of ${all.length} replica managers answer`];
+  const parts = [`${heard.length} of ${all.length} replica managers responding`];
   const silent = all.filter(it => !isHeard(it)).map(silence);
   if (silent.length > 0) {
     parts[0] += ` (${silent.join(', ')})`;
@@ -85,7 +85,7 @@ export function sentence(frame) {
   const drained = heard.filter(it => it.status !== 'ACTIVE').map(it => `${it.name} is ${it.status}`);
   parts.push(...drained);
   if (frame.cluster.converged || isSame(heard)) {
-    parts.push(heard.length > 1 ? 'all that answer have the same state' : 'no other to compare with');
+    parts.push(heard.length > 1 ? 'all responding ones have the same state' : 'no peer to compare with');
   } else {
     const most = maxima(frame);
     const behind = heard.map(it => [it.name, lag(it.valueTimestamp, most)]).filter(([, records]) => records > 0);

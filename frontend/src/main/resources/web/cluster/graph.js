@@ -160,7 +160,7 @@ export class Graph {
           ...['target', 'chosen'].map(kind => svg('circle', {class: kind, r: 30, cx: this.#places.get(it.name).x, cy: this.#places.get(it.name).y})))));
     }
     links.forEach(([one, other], index) => {
-      const label = `${linkOf(frame, one, other) === 'cut' ? 'Mend' : 'Cut'} the link between ${one.name} and ${other.name}`;
+      const label = `${linkOf(frame, one, other) === 'cut' ? 'Restore' : 'Cut'} the link between ${one.name} and ${other.name}`;
       const target = this.#targets.children[index];
       target.setAttribute('aria-label', label);
       say(target.querySelector('title'), label);

@@ -101,7 +101,7 @@ export class LiveSteps {
     const peer = event.with;
     const call = called.get(`${peer} ${event.message}`);
     const of = [...new Set([event.update ?? call?.update, ...event.records.map(it => it.update)].filter(Boolean).map(it => this.#nameOf(it)))];
-    const what = of.length > 0 ? of.join(', ') : 'a question';
+    const what = of.length > 0 ? of.join(', ') : 'a query';
     const records = event.records.map(it => `${it.origin} ${it.number}`).join(', ');
     const base = {key, of, micros};
     switch (event.kind) {
@@ -114,10 +114,10 @@ export class LiveSteps {
       case 'SENT': return [{...base, do: 'send', at: who, to: peer, m: `${who}>${peer} ${event.message}`, isCall: false, text: `${what} (${records})`}];
       case 'HEARD': return [{...base, do: 'get', at: who, from: peer, m: `${peer}>${who} ${event.message}`, text: `${what} (${records})`}];
       case 'LOGGED': return [{...base, do: 'event', at: who, text: `${what} is on disk, as record ${records}`}];
-      case 'APPLIED': return [{...base, do: 'event', at: who, text: `shows ${what} from now on`}];
+      case 'APPLIED': return [{...base, do: 'event', at: who, text: `has applied ${what}`}];
       default: return [event.records.length > 0
         ? {...base, do: 'wait', at: who, of: [], text: `waits for ${records}`}
-        : {...base, do: 'go', at: who, of: [], text: 'waits no longer'}];
+        : {...base, do: 'go', at: who, of: [], text: 'stops waiting'}];
     }
   }
 }

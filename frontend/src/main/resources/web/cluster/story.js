@@ -1,4 +1,4 @@
-// A story in eight steps, for people who have never heard of replication. It waits for the reader at each step.
+// A guided tour in eight steps for people who are new to replication. The reader advances each step.
 
 import {el, isMotionReduced, say} from '../diagram/dom.js';
 import {lastOf} from '../shared/old-browsers.js';
@@ -95,7 +95,7 @@ export class Story {
     const step = STEPS[this.#at] ?? START;
     const frame = this.#frame;
     if (!frame) {
-      say(this.#parts.text, 'Loading …');
+      say(this.#parts.text, 'Loading…');
       return;
     }
     const {text, result, hint, next} = this.#parts;
@@ -107,7 +107,7 @@ export class Story {
     say(result, found);
     result.hidden = !found;
     const isBarred = Boolean(step.breaks) && !this.#isBreakable;
-    say(hint, isBarred ? 'Here only operators may break things, so read on. To do it yourself, start a cluster with ./launch.sh --playground.' : '');
+    say(hint, isBarred ? 'Only operators can inject faults here, so just read on. To try it yourself, start a cluster with ./launch.sh --playground.' : '');
     hint.hidden = !isBarred;
     next.disabled = !this.#isDone && !isBarred;
   }
@@ -130,7 +130,7 @@ const and = names => names.length < 2 ? names.join('') : `${names.slice(0, -1).j
 
 const START = {
   title: read(KEPT) === 'read' ? 'Break it again' : 'Break it, and lose nothing',
-  text: () => 'This system takes orders for restaurants. In three minutes you cut its network and kill a part of it, and see that no order is lost. You need to know nothing about it. Your orders are only tests: nobody cooks them.',
+  text: () => 'This system takes orders for restaurants. In three minutes you will cut its network, kill one of its servers, and see that no order is lost. No prior knowledge is needed. These are test orders, so nobody will cook them.',
 };
 
 const STEPS = [{
@@ -140,25 +140,25 @@ const STEPS = [{
   act: async (orders, frame) => {
     const order = await orders.place();
     if (order.durability < 2) {
-      return `Only ${and(order.takers)} answered in time, so ${order.name} was confirmed with one disk, and the answer says so. Usually there are two: try again.`;
+      return `Only ${and(order.takers)} answered in time, so ${order.name} was confirmed on only one disk, as the response reports. Normally it is on two, so try again.`;
     }
     const others = namesOf(frame).filter(it => !order.takers.includes(it));
-    return `The front end sent ${order.name} to ${and(order.takers)}. When both had written it to their disks, the customer heard that it is confirmed. That took ${order.millis} milliseconds. Even if a disk breaks now, the order is still on the other one.`
+    return `The front end sent ${order.name} to ${and(order.takers)}. When both had written it to their disks, the order was confirmed to the customer. That took ${order.millis} milliseconds. Even if a disk breaks now, the order is still on the other one.`
       + (others.length > 0 ? ` A moment later ${and(others)} had it too, because they tell each other about new orders. This is called gossip.` : '');
   },
   rule: 'R11',
 }, {
   title: 'Who knows what?',
-  text: frame => `When the front end brings a replica manager a new order, it makes a record of it, and counts the records that it has made. Gossip copies them to the other disks. Below each circle stand ${frame.cluster.replicaManagers.length} numbers: how far ${and(namesOf(frame))} have counted, as far as this circle has heard. They are called its timestamp, but have nothing to do with the time of day. Place another order, and see which numbers grow.`,
+  text: frame => `When the front end sends a replica manager a new order, the replica manager writes a record of it and gives that record the next number. Gossip copies the records to the other disks. Below each circle are ${frame.cluster.replicaManagers.length} numbers: how many records it has received from each of ${and(namesOf(frame))}. Together they form its timestamp, which has nothing to do with the time of day. Place another order, and see which numbers grow.`,
   label: 'Place another order',
   act: async (orders, frame) => {
     const order = await orders.place();
     const origins = await orders.origins(order);
     const told = order.takers.filter(it => !origins.includes(it));
-    const counted = told.length === 0 ? 'and each counted its own record of it'
-      : `but gossip reached ${and(told)} before the front end did, so only ${and(origins)} made a record. It is on both disks all the same`;
+    const counted = told.length === 0 ? 'and each wrote its own record of it'
+      : `but gossip reached ${and(told)} before the front end did, so only ${and(origins)} made a record. The order is still on both disks`;
     const grown = origins.map(it => `${it} (it was ${mostOf(frame, it)})`);
-    return `${and(order.takers)} took ${order.name}, ${counted}. So the count of ${and(grown)} grew by one, and gossip told everybody. If a number is lower below one circle than below another, it is red and underlined: it shows exactly which records are missing there.`;
+    return `${and(order.takers)} took ${order.name}, ${counted}. So the count of ${and(grown)} grew by one, and gossip spread the new count. A number that lags behind is red and underlined: it shows exactly which records that replica manager is missing.`;
   },
   rule: 'R1',
 }, {
@@ -167,9 +167,9 @@ const STEPS = [{
   breaks: true,
   isDone: isCutOff,
   rule: 'R12',
-  result: frame => `${loneOf(frame).name} hears no more gossip. It cannot know whether the others are dead or only out of reach. See what happens when customers order now.`,
+  result: frame => `${loneOf(frame).name} no longer receives gossip. It cannot tell whether the others have crashed or are just unreachable. See what happens when customers order now.`,
 }, {
-  title: 'Take orders nevertheless',
+  title: 'Keep taking orders',
   text: frame => `Let ${SPLIT_ORDERS} customers order, and compare the numbers below ${loneOf(frame).name} with those of the others.`,
   label: `Place ${SPLIT_ORDERS} orders`,
   breaks: true,
@@ -179,29 +179,29 @@ const STEPS = [{
   isDone: frame => othersOf(frame).some(it => differ(loneOf(frame), it)),
   result: frame => {
     const lone = loneOf(frame).name;
-    return `All orders were confirmed, because the front end always found two disks. But ${lone} has not heard what the others counted, and they have not heard what ${lone} counted. So each side has a number that is lower than on the other side: neither of them has all records. An order usually has two records, and one is enough to know it.`;
+    return `All orders were confirmed, because the front end always found two disks. But ${lone} has not received the others’ new records, and they have not received ${lone}’s. So each side is behind on at least one number, and neither has all the records. An order usually has two records, and either one is enough to know about the order.`;
   },
   rule: 'R6a',
 }, {
   title: 'Where is my order?',
-  text: () => 'Now you are the customer. You order, and look at your order at once. Two replica managers take it. What if you ask the third, which has not heard of it? It could say that you never ordered.',
-  label: 'Order, then look at it',
+  text: () => 'Now you are the customer. You place an order and check on it straight away. Two replica managers store it. What if you ask the third, which has not heard of it? It could say that you never ordered.',
+  label: 'Order, then check on it',
   act: async orders => {
     const order = await orders.place(true);
     const {asked, answered} = await orders.readBack(order);
-    return `${and(order.takers)} took your ${order.name}. Then the front end asked ${and(asked.sort())} for it, and it was there: ${and(answered)} answered first. This was not luck. With each answer your browser gets a timestamp too, of just the records that you have made or seen, and sends it along with the next question. A replica manager that lacks your order notices this, and waits instead of answering wrongly. Other people's records may still be missing there.`;
+    return `${and(order.takers)} took your ${order.name}. Then the front end asked ${and(asked.sort())} for it, and it was there: ${and(answered)} answered first. This was not luck. Each response gives your browser a timestamp covering just the records you have written or seen, and your browser sends it with the next request. A replica manager that is missing your order notices this, and waits instead of giving a stale answer. It may still be missing other people's records.`;
   },
   rule: 'R7',
 }, {
-  title: 'Mend the lines',
+  title: 'Restore the lines',
   text: () => 'Click on the red lines, and watch the numbers.',
   breaks: true,
   isDone: frame => isWhole(frame) && frame.cluster.replicaManagers.every(one => frame.cluster.replicaManagers.every(it => linkOf(frame, one, it) !== 'cut')),
-  result: () => 'The numbers are the same everywhere, so all know the same orders again. By the numbers they saw what each of them had missed, and sent just that. Every order also has a name of its own. So they recognise an order that two of them have counted, and it is cooked only once.',
+  result: () => 'The numbers are the same everywhere, so every replica manager has the same orders again. They compared numbers to see what each had missed, and sent only those records. Every order also has a unique ID, so an order that two of them recorded is recognised and cooked only once.',
   rule: 'R10',
 }, {
   title: 'Kill one',
-  text: () => 'Click on a circle, and then twice on Kill. The program ends at once, like in a power cut. Then place another order.',
+  text: () => 'Click on a circle, and then twice on Kill. The program stops immediately, as in a power cut. Then place another order.',
   label: 'Place an order',
   breaks: true,
   act: async orders => {
@@ -211,15 +211,15 @@ const STEPS = [{
     return frame => {
       const dead = frame.cluster.replicaManagers.filter(it => !isHeard(it) && !order.takers.includes(it.name)).map(it => it.name);
       return dead.length === 0 ? {text: `${taken}. Order again while one of them is dead.`}
-        : {isFinal: true, text: `${and(dead)} is dead, but ${taken} after ${order.millis} milliseconds. The orders that ${and(dead)} took before are safe too: each was on a second disk before its customer heard that it is confirmed.`};
+        : {isFinal: true, text: `${and(dead)} is dead, but ${taken} after ${order.millis} milliseconds. The orders that ${and(dead)} took before are safe too: each was on a second disk before it was confirmed to the customer.`};
     };
   },
   rule: 'R19',
   isDone: frame => frame.cluster.replicaManagers.some(it => !isHeard(it)),
 }, {
   title: 'What you have seen',
-  text: frame => `No order was lost, because each is on two disks before it is confirmed. And no replica manager stays behind, because the timestamps, those numbers below the circles, say who has missed what.${frame.playground ? ' When the program that you killed starts again, its numbers catch up.' : ''} The page now shows more: what each process has seen, your own timestamp (called your token), and every message.`,
-  label: 'Look for all my orders',
+  text: frame => `No order was lost, because each is on two disks before it is confirmed. And no replica manager stays behind, because the timestamps, those numbers below the circles, show which records each one is missing.${frame.playground ? ' When the program that you killed starts again, its numbers catch up.' : ''} The page now shows more: what each process has seen, your own timestamp (called your token), and every message.`,
+  label: 'Check all my orders',
   act: async (orders, frame) => {
     const holders = [];
     for (const order of orders.placed) {
@@ -227,7 +227,7 @@ const STEPS = [{
     }
     const counts = frame.cluster.replicaManagers.map(replica => isHeard(replica)
       ? `${replica.name} has ${holders.filter(it => it.includes(replica.name)).length} on its disk.`
-      : `${replica.name} did not answer: look again when it is back.`);
+      : `${replica.name} did not respond: check again when it is back.`);
     const missing = holders.filter(it => it.length === 0).length;
     return `${holders.length} placed, ${missing} missing. ${counts.join(' ')}`;
   },

@@ -1,4 +1,4 @@
-// Places test orders, which no kitchen sees and which count nowhere.
+// Places test orders. They are not sent to a kitchen and do not count towards takings.
 
 import {newKey} from '../shared/api.js';
 import {timeLimit} from '../shared/old-browsers.js';
@@ -97,7 +97,7 @@ export class TestOrders {
         }
       } catch (failure) {
         if (failure instanceof Refused || left <= 1) {
-          throw failure instanceof Refused ? failure : new Refused('This front end does not answer. Try again.');
+          throw failure instanceof Refused ? failure : new Refused('This front end is not responding. Try again.');
         }
       }
     }

@@ -1,4 +1,4 @@
-// The delivery addresses that are kept with an account. A guest's last address stays in the browser.
+// The delivery addresses saved to an account. A guest's last address is stored only in the browser.
 
 import {account, get, post, remove} from '../shared/api.js';
 import {button, complaint, fill, h, parts} from '../shared/dom.js';
@@ -31,8 +31,8 @@ export function addressChoice(addresses, take) {
   const chips = addresses.map(saved => button(parts(...inWords(saved)), () => take(saved), {class: 'chip'}));
   const element = h('div', {id: 'saved-addresses'},
     chips.length > 0 && h('div', {class: 'chips', role: 'group', 'aria-label': 'Saved addresses'}, chips),
-    h('p', {class: 'soft small'}, addresses.length < SAVED_MAX ? 'A new address is kept with your account.'
-      : `Your account keeps ${SAVED_MAX} addresses. To keep a new one, remove one on your account’s page.`));
+    h('p', {class: 'soft small'}, addresses.length < SAVED_MAX ? 'New addresses are saved to your account.'
+      : `You can save up to ${SAVED_MAX} addresses. To save a new one, remove one on your account page.`));
   element.mark = isChosen => chips.forEach((chip, index) => chip.setAttribute('aria-pressed', isChosen(addresses[index])));
   return element;
 }
@@ -56,7 +56,7 @@ export function addressList(signal) {
   const show = ({items}) => {
     fill(said);
     fill(list, items.length > 0 ? h('ul', {class: 'plain'}, items.map(item))
-      : h('p', {class: 'soft'}, 'None yet. The address of each delivery is kept here, for all your devices.'));
+      : h('p', {class: 'soft'}, 'No saved addresses yet. Addresses you order to are saved here, for use on all your devices.'));
   };
   if (!areKept()) {
     return null;

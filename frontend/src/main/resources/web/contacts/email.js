@@ -1,4 +1,4 @@
-// A customer's e-mail address: at the checkout, at sign-up, on the page of an order, and in the account.
+// The fields and notices for a customer's email address: at checkout, at sign-up, on the order page and in the account.
 
 import {get, post, put, remove, wait} from '../shared/api.js';
 import {button, field, fill, h, notice, submitted} from '../shared/dom.js';
@@ -24,11 +24,11 @@ function remembered(found) {
 }
 
 const keptBack = ({email, keptBack: last}) => last && notice('warn',
-  h('p', {id: 'kept-back'}, `Our last mail to ${email} was not sent (${when(last.at)}). ${last.detail}`));
+  h('p', {id: 'kept-back'}, `Our last email to ${email} was not sent (${when(last.at)}). ${last.detail}`));
 
 /** The checkout's optional field. Its save() says whether the order can go ahead. */
 export function emailField(leaving) {
-  const email = field('E-mail (optional)', {id: 'email', ...ADDRESS}, 'We send your confirmation there, and write if the order is refused or late.');
+  const email = field('Email (optional)', {id: 'email', ...ADDRESS}, 'We will email your confirmation, and let you know if your order is declined or delayed.');
   const element = h('div', {class: 'panel', hidden: true}, email);
   let saved = '';
   own(leaving).then(found => {
@@ -55,8 +55,8 @@ export function emailField(leaving) {
 
 /** The optional field for signing up, with the guest's address in it. */
 export function signUpEmail() {
-  const email = field('E-mail (optional, for signing up)', {id: 'sign-up-email', ...ADDRESS},
-    'You need it to reset a forgotten password. We send a link to confirm it.');
+  const email = field('Email (optional, for new accounts)', {id: 'sign-up-email', ...ADDRESS},
+    'You need it to reset a forgotten password. We will send you a confirmation link.');
   const element = h('div', {hidden: true}, email);
   const typed = () => email.input.value.trim();
   own().then(found => {
@@ -103,7 +103,7 @@ export function mailTrouble(order, leaving) {
 export function emailPanel(me, leaving) {
   const element = h('section', {class: 'panel', id: 'email-panel', 'aria-labelledby': 'email-title', hidden: true});
   const show = (found, news = '') => {
-    const email = field('E-mail address', {id: 'email', ...ADDRESS, required: true, value: found.email ?? ''}, standing(found, me));
+    const email = field('Email address', {id: 'email', ...ADDRESS, required: true, value: found.email ?? ''}, standing(found, me));
     const act = async (work, done) => {
       try {
         const after = remembered(await work());
@@ -114,27 +114,27 @@ export function emailPanel(me, leaving) {
         email.input.focus();
       }
     };
-    const send = button(found.email && !found.confirmed ? 'Send the link' : 'Save', () => form.reportValidity() && act(
+    const send = button(found.email && !found.confirmed ? 'Send confirmation link' : 'Save', () => form.reportValidity() && act(
       () => found.confirmed && email.input.value.trim() === found.email ? found : post(`${PATH}/confirmation`, {email: email.input.value}),
-      after => after.confirmed ? 'Saved.' : `A link is on its way to ${after.email}. Open it to confirm the address.`), {class: 'main', id: 'save-email'});
+      after => after.confirmed ? 'Saved.' : `We have sent a link to ${after.email}. Open it to confirm the address.`), {class: 'main', id: 'save-email'});
     const form = h('form', {onsubmit: submitted(() => send.click())},
       email, h('p', {class: 'actions'}, found.mailIsOn && send,
-      found.email && button('Remove', () => act(() => remove(PATH), () => 'Your address is removed.'), {class: 'quiet', id: 'remove-email'})));
+      found.email && button('Remove', () => act(() => remove(PATH), () => 'Your email address has been removed.'), {class: 'quiet', id: 'remove-email'})));
     element.hidden = !found.mailIsOn && !found.email && !news;
-    fill(element, h('h2', {id: 'email-title', tabindex: -1}, 'E-mail'), news && notice('good', h('p', {}, news)), keptBack(found), unconfirmed(found, me), form);
+    fill(element, h('h2', {id: 'email-title', tabindex: -1}, 'Email'), news && notice('good', h('p', {}, news)), keptBack(found), unconfirmed(found, me), form);
   };
   get(PATH, {signal: leaving}).then(found => show(remembered(found)), () => {});
   return element;
 }
 
 const unconfirmed = ({email, confirmed, mailIsOn}, {role}) => mailIsOn && !confirmed && role !== 'OPERATOR' && notice('warn',
-  h('p', {id: 'unconfirmed'}, 'Your account has no confirmed e-mail address, so you cannot reset a forgotten password. ',
-    email ? `Open the link in our mail to ${email}, or have a new one sent.` : 'Give one here.'));
+  h('p', {id: 'unconfirmed'}, 'Your account has no confirmed email address, so you cannot reset a forgotten password. ',
+    email ? `Open the link we sent to ${email}, or request a new one.` : 'Add one here.'));
 
 function standing({email, confirmed, mailIsOn}, {role}) {
   if (!mailIsOn) {
-    return 'This site sends no mail at the moment.';
+    return 'This site is not sending emails at the moment.';
   }
-  const uses = role === 'OPERATOR' ? 'news of your orders' : 'news of your orders, and a link if you forget your password';
-  return confirmed ? `Confirmed. It gets ${uses}.` : `${email ? 'Not confirmed yet. ' : ''}Once you have confirmed it, it gets ${uses}.`;
+  const uses = role === 'OPERATOR' ? 'order updates' : 'order updates and password reset links';
+  return confirmed ? `Confirmed. We send ${uses} to this address.` : `${email ? 'Not confirmed yet. ' : ''}Once you confirm this address, we will send ${uses} to it.`;
 }

@@ -1,4 +1,5 @@
-// What this device wants to be told. A wish is {purpose, restaurantId}, and for a courier the area, as the API takes them.
+// This device's notification preferences. Each is {purpose, restaurantId}, plus the area for a courier, in the form the API
+// takes.
 
 import {account, get, onSession, post, remove} from '../shared/api.js';
 import {forget, read, write} from '../shared/store.js';

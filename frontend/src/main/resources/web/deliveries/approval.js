@@ -1,4 +1,4 @@
-// What a courier sees who may not deliver for anybody.
+// The view for a courier who is not approved and does not drive for any restaurant.
 
 import {whoIsIn} from '../accounts/login.js';
 import {liveLine} from '../orders/cards.js';
@@ -19,9 +19,9 @@ export function waitingView({leaving, again}, hasWorked) {
   return [
     h('h1', {}, hasWorked ? 'You can no longer deliver' : 'Waiting for approval'),
     notice(hasWorked ? 'warn' : 'info',
-      h('p', {}, hasWorked ? 'Your restaurant has ended your job, or the operator has withdrawn your approval. If you still have an order with you, ring its restaurant.'
-        : 'You are not approved to deliver, so you see no deliveries.'),
-      h('p', {}, 'Ask the operator of this site to approve you, or a restaurant to take you on as its driver. Tell them your name: ',
+      h('p', {}, hasWorked ? 'Your restaurant has removed you as a driver, or the operator has withdrawn your approval. If you still have an order with you, ring its restaurant.'
+        : 'You are not approved to deliver, so no deliveries are shown.'),
+      h('p', {}, 'Ask the site operator to approve you, or ask a restaurant to add you as a driver. Give them your username: ',
         h('strong', {}, h('bdi', {}, account()?.name)), '.')),
     live, whoIsIn(again),
   ];

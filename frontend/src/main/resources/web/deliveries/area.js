@@ -26,11 +26,11 @@ export const watchOf = area => area.districts ? `districts:${area.districts}` : 
 export const inWords = area => area.districts ? `in ${area.districts}` : `within ${distance(area.metres)} of ${area.postcode}`;
 
 export function nothingIn(area) {
-  const wider = area.districts ? 'more districts' : area.metres < lastOf(METRES) ? 'a larger distance' : 'another postcode';
-  return `None ${inWords(area)} at the moment. Try ${wider}, or wait: new ones appear here.`;
+  const wider = area.districts ? 'more districts' : area.metres < lastOf(METRES) ? 'a larger distance' : 'a different postcode';
+  return `No deliveries ${inWords(area)} right now. Try ${wider}, or wait for new ones to appear here.`;
 }
 
-export const moreIn = area => area.districts ? 'These have waited longest. There are more.' : 'These are the nearest. There are more further away.';
+export const moreIn = area => area.districts ? 'Showing the deliveries that have waited longest. More are available.' : 'Showing the nearest deliveries. More are available further away.';
 
 /** Names the area, and opens the forms to change it. Calls changed() when another one is stored. */
 export function areaChoice(area, changed, leaving) {
@@ -52,16 +52,16 @@ export function areaChoice(area, changed, leaving) {
 
 function summary(area) {
   if (area?.districts) {
-    return `Picked up ${inWords(area)}${area.postcode ? ` (the position of ${area.postcode} is not known)` : ''}`;
+    return `Pick-ups ${inWords(area)}${area.postcode ? ` (we could not locate ${area.postcode})` : ''}`;
   }
-  return area ? `Nearest first, ${inWords(area).replace(/ (?=...$)/, '\u00a0')}` : 'From everywhere. Choose your area';
+  return area ? `Nearest first, ${inWords(area).replace(/ (?=...$)/, '\u00a0')}` : 'All areas. Choose your area';
 }
 
 const form = (choose, ...content) => h('form', {onsubmit: submitted(choose)}, ...content);
 
 function byDistricts(area, check, keep) {
   const districts = field('Districts', {id: 'districts', value: area?.districts ?? '', required: true, maxlength: 200, autocomplete: 'off',
-    autocapitalize: 'characters', spellcheck: 'false'}, 'Where you pick up: the first halves of postcodes, such as LS6, LS7.');
+    autocapitalize: 'characters', spellcheck: 'false'}, 'The postcode districts you pick up from, such as LS6, LS7.');
   const said = h('div', {id: 'districts-said', 'aria-live': 'assertive'});
   return form(async () => {
     const typed = districts.input.value.trim().toUpperCase();
@@ -83,7 +83,7 @@ function byDistance(area, check, keep, ask) {
       await check({postcode: postcode.input.value, withinMetres: metres});
       keep(await hasPosition(tidy, ask) ? {postcode: tidy, metres} : {districts: tidy.split(' ')[0], postcode: tidy});
     } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.code === 'POSTCODE_INVALID' && 'This is not a whole UK postcode. ', problem.message), suggested(problem, meant => {
+      fill(said, notice('bad', h('p', {}, problem.code === 'POSTCODE_INVALID' && 'Enter a full UK postcode. ', problem.message), suggested(problem, meant => {
         postcode.input.value = meant;
         return choose();
       })));

@@ -1,4 +1,4 @@
-// The deliveries that a courier has finished, with each day's tips and cash. It shows nothing of the customers.
+// A courier's delivery history, with each day's tips and cash. It shows no customer details.
 
 import {lastStep} from '../orders/cards.js';
 import {collected} from '../payments/due.js';
@@ -18,12 +18,12 @@ export async function historyView({leaving}) {
     page.items.forEach(order => finished.set(order.id, brief(order)));
     const all = byDay([...finished.values()]);
     fill(days, all.map(([date, deliveries], index) => day(date, deliveries, Boolean(page.nextCursor) && index === all.length - 1)));
-    const older = page.nextCursor && button('Show older ones', () => load(page.nextCursor).catch(
+    const older = page.nextCursor && button('Show older deliveries', () => load(page.nextCursor).catch(
       problem => fill(more, complaint(problem), older)), {id: 'older'});
-    fill(more, older ?? (finished.size === 0 && h('p', {}, 'You have not finished a delivery yet.')));
+    fill(more, older ?? (finished.size === 0 && h('p', {}, 'You have not completed any deliveries yet.')));
   };
   await load(null);
-  return [h('h1', {}, 'Finished deliveries'), h('p', {class: 'soft small'}, 'A day ends at 04:00 in London.'), days, more];
+  return [h('h1', {}, 'Delivery history'), h('p', {class: 'soft small'}, 'Each trading day ends at 04:00 UK time.'), days, more];
 }
 
 /** Only an order that has arrived brings its tip. */
@@ -62,7 +62,7 @@ function handIn(deliveries, isCut) {
   const parts = [
     ['Cash to hand in', sum(method => method === 'CASH')],
     ['Taken by card', sum(method => method === 'CARD_AT_DOOR')],
-    ['Collected, not stated how', sum(method => method !== 'CASH' && method !== 'CARD_AT_DOOR')],
+    ['Payment method not recorded', sum(method => method !== 'CASH' && method !== 'CARD_AT_DOOR')],
   ].filter(([, pence]) => pence > 0).map(([label, pence]) => `${label}: ${isCut ? 'at least ' : ''}${money(pence)}.`);
-  return parts.length > 0 && h('p', {class: 'hand-in'}, h('strong', {}, parts.join(' ')), ' That includes tips and fees.');
+  return parts.length > 0 && h('p', {class: 'hand-in'}, h('strong', {}, parts.join(' ')), ' This includes tips and fees.');
 }

@@ -1,4 +1,4 @@
-// The deliveries that the courier may claim, and the courier's own, live.
+// The courier's live lists: deliveries that are available to claim, and the courier's own deliveries.
 
 import {whoIsIn} from '../accounts/login.js';
 import {courierPush} from '../contacts/push.js';
@@ -21,7 +21,7 @@ export async function jobsView({leaving, again}) {
   const said = h('div', {id: 'said', 'aria-live': 'assertive'});
   const refused = h('div');
   const watch = (name, view) => leaving.addEventListener('abort', follow(name, view), {once: true});
-  const own = list('Yours', 'mine', 'You have none. Claim one that is available.', 'You have more. They appear when you finish these.');
+  const own = list('Your deliveries', 'mine', 'You have no deliveries. Claim an available one.', 'You have more deliveries. They will appear when you finish these.');
   const mine = cards(order => ownCard(order), () => own.items);
   onPressed((id, answer, problem) => {
     const card = mine.card(id);
@@ -58,14 +58,14 @@ export async function jobsView({leaving, again}) {
 
 function pushOfOffers() {
   const area = deliversForAll() ? chosenArea() : null;
-  return courierPush(area, area ? inWords(area) : deliversForAll() ? 'everywhere, until you choose an area' : 'from your restaurants');
+  return courierPush(area, area ? inWords(area) : deliversForAll() ? 'in all areas, until you choose an area' : 'from your restaurants');
 }
 
 /** What the driver's own restaurants offer, wherever they are. */
 function ownOffers(watch, said) {
   const ids = drivesFor();
-  const free = list(`From your ${ids.length > 1 ? 'restaurants' : 'restaurant'}`, 'ours', 'None at the moment. New ones appear here.',
-    'These are the newest. There are more.');
+  const free = list(`From your ${ids.length > 1 ? 'restaurants' : 'restaurant'}`, 'ours', 'No deliveries right now. New ones will appear here.',
+    'Showing the newest deliveries. More are available.');
   const offers = cards(order => offer(order, said), () => free.items);
   const lists = new Map();
   const show = (id, orders, hasMore) => {
@@ -87,8 +87,8 @@ function ownOffers(watch, said) {
 function publicOffers(watch, said, {leaving, again}) {
   const area = chosenArea();
   const ours = drivesFor();
-  const free = list(ours.length > 0 ? 'From other restaurants' : 'Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
-    area ? moreIn(area) : 'These are the newest. There are more: choose an area to see those near you.',
+  const free = list(ours.length > 0 ? 'From other restaurants' : 'Available', 'free', area ? nothingIn(area) : 'No deliveries right now. New ones will appear here.',
+    area ? moreIn(area) : 'Showing the newest deliveries. Choose an area to see those near you.',
     areaChoice(area, again, leaving));
   const offers = cards(order => offer(order, said), () => free.items);
   watch(area ? watchOf(area) : 'offers', {
@@ -107,7 +107,7 @@ function tellOfLoss(said, before, now) {
   const lost = before.filter(order => !ids.has(order.id) && pressed(order.id).length === 0);
   if (lost.length > 0) {
     fill(said, notice('warn', lost.map(order =>
-      h('p', {}, `${order.number} from ${typed(order.restaurantName)} is no longer yours: it was taken back, cancelled or finished.`))));
+      h('p', {}, `${order.number} from ${typed(order.restaurantName)} is no longer assigned to you. It was unassigned, cancelled or completed.`))));
   }
 }
 
@@ -115,7 +115,7 @@ function tell(said, answer) {
   if (answer?.status === 'COMPLETED') {
     fill(said, notice('good', h('p', {}, `Delivered. Thank you, ${account()?.name}.`)));
   } else if (answer && !answer.events) {
-    fill(said, notice('info', h('p', {}, 'The delivery is free again.')));
+    fill(said, notice('info', h('p', {}, 'You have been unassigned from this delivery.')));
   }
 }
 
@@ -173,7 +173,7 @@ function offer(order, said) {
   };
 }
 
-const WAITING = {'pick-up': 'Picked up', deliver: 'Delivered', fail: 'Could not deliver', release: 'Given back'};
+const WAITING = {'pick-up': 'Picked up', deliver: 'Delivered', fail: 'Could not deliver', release: 'Unassigned'};
 const LATER = {'pick-up': 'OUT_FOR_DELIVERY', deliver: 'COMPLETED', fail: 'DELIVERY_FAILED', release: 'RELEASED'};
 
 function ownCard(first) {
@@ -201,7 +201,7 @@ function ownCard(first) {
     fill(due, dueMark(now));
     fill(summary, dishes(now));
     fill(lines, linesOf(now));
-    fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
+    fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be sent as soon as you are back online.`);
     if (shown !== status) {
       shown = status;
       // The address goes when the courier says that it is over, also without a connection.
@@ -240,10 +240,10 @@ function pickUpFrom(order) {
 
 function steps(order, doing) {
   if (order.status === 'OUT_FOR_DELIVERY') {
-    const failed = withReason(`fail-${order.id}`, 'Could not deliver', 'Why not?', reason => doing('fail', {reason}));
+    const failed = withReason(`fail-${order.id}`, 'Could not deliver', 'What went wrong?', reason => doing('fail', {reason}));
     return [h('p', {class: 'actions'}, button('Delivered', () => doing('deliver'), {class: 'main', 'data-do': 'deliver'}), failed.open), failed.form];
   }
   return ['ACCEPTED', 'PREPARING', 'READY'].includes(order.status) && h('p', {class: 'actions'},
     order.status === 'READY' && button('Picked up', () => doing('pick-up'), {class: 'main', 'data-do': 'pick-up'}),
-    button('I cannot take it', () => doing('release'), {class: 'quiet', 'data-do': 'release'}));
+    button('Unassign me', () => doing('release'), {class: 'quiet', 'data-do': 'release'}));
 }

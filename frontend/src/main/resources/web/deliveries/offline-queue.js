@@ -1,4 +1,5 @@
-// What a courier has pressed without a connection. It is sent later, once, also after a reload.
+// Queues a courier's actions while the device is offline. Each is sent exactly once when the connection returns, even after a
+// reload.
 
 import {account, newKey, post, wait} from '../shared/api.js';
 import {read, write} from '../shared/store.js';

@@ -1,4 +1,4 @@
-// The view in which people erase their own data.
+// The view in which users ask to erase their own data.
 
 import {account, newKey, post} from '../shared/api.js';
 import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
@@ -11,12 +11,12 @@ export function eraseView() {
   const me = account();
   return [
     h('h1', {}, 'Erase my data'), whoseData('erase'),
-    h('section', {id: 'goes'}, h('h2', {}, 'What goes'), h('ul', {}, [
-      'Your name, address, phone number and notes, from all your orders. You can then no longer open those orders or their receipts.',
-      'Your messages, reviews, favourites, e-mail address and notifications.',
-      me && 'Your account, with its name and its saved addresses.',
-      me && me.role !== 'CUSTOMER' && 'All rights that this account has for its work.',
-      'What this site has stored about you in this browser.',
+    h('section', {id: 'goes'}, h('h2', {}, 'What will be erased'), h('ul', {}, [
+      'Your name, address, phone number and notes, from all your orders. You will no longer be able to open those orders or their receipts.',
+      'Your messages, reviews, favourites, email address and notifications.',
+      me && 'Your account, including your username and saved addresses.',
+      me && me.role !== 'CUSTOMER' && 'All work permissions on this account.',
+      'Everything this site has stored about you in this browser.',
     ].filter(Boolean).map(line => h('li', {}, line)))),
     whatStays(),
     eraseForm(me),
@@ -30,7 +30,7 @@ function eraseForm(me) {
   const press = button('Erase my data', async () => {
     password?.say('');
     fill(said);
-    if (!form.reportValidity() || !await confirmed('Erase your data for good?', 'Nobody can undo this.', 'Yes, erase it', 'No, keep it')) {
+    if (!form.reportValidity() || !await confirmed('Permanently erase your data?', 'This cannot be undone.', 'Yes, erase it', 'No, keep it')) {
       return;
     }
     try {
@@ -43,12 +43,12 @@ function eraseForm(me) {
         password.say(problem.message);
         password.input.focus();
       } else {
-        fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We do not know yet whether it has begun. Press again to find out.' : problem.message)));
+        fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We could not confirm that the erasure has started. Press the button again to check.' : problem.message)));
       }
     }
   }, {type: 'submit', class: 'main', id: 'erase-now'});
   const form = h('form', {class: 'panel', onsubmit: event => event.preventDefault()},
-    h('p', {}, 'Open orders finish first, and you can follow them until then. If you want a copy, ', h('a', {href: address('data')}, 'download your data'), ' before you go on.'),
+    h('p', {}, 'Any open orders will be completed first, and you can track them until then. If you want a copy, ', h('a', {href: address('data')}, 'download your data'), ' before you continue.'),
     // Tells a password manager which of its entries is wanted.
     me && h('input', {hidden: true, autocomplete: 'username', value: me.name}),
     password, said, h('p', {class: 'actions'}, press));

@@ -1,5 +1,5 @@
-// Shows an object of the API as labels and values. A field that has no label here is shown under its own name, so
-// that what a later release adds is not lost.
+// Shows an API object as a list of labels and values. A field with no label here is shown under its JSON name, so that fields
+// added by a later release still appear.
 
 import {h} from '../shared/dom.js';
 import {word} from '../shared/format.js';

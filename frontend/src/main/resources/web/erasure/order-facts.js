@@ -1,4 +1,4 @@
-// All of one order, for the page of a person's data.
+// Lists every detail of one order, for the personal data page.
 
 import {h} from '../shared/dom.js';
 import {dishName, ERASED, fullDate, money, statusOf, typed, word} from '../shared/format.js';
@@ -12,7 +12,7 @@ const AT_STRIPE = {UNPAID: 'Not paid', HELD: 'Held on the card', TAKEN: 'Charged
 const amount = label => [label, pence => pence !== 0 && money(pence)];
 export const dated = label => [label, fullDate];
 
-export const RECIPIENT = {name: 'Name', line1: 'Address', line2: 'Flat', postcode: 'Postcode', phone: 'Phone', doorNote: 'Note for the door'};
+export const RECIPIENT = {name: 'Name', line1: 'Address', line2: 'Flat', postcode: 'Postcode', phone: 'Phone', doorNote: 'Delivery instructions'};
 
 const dish = line => [`${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`,
   `, ${money(line.linePence)}`, line.ordered > line.quantity && `, ${line.ordered} were ordered`, line.note && ['. Note: ', text(line.note)]];
@@ -24,22 +24,22 @@ const LABELS = {
   status: ['Status', (_, order) => statusOf(order)],
   service: ['Service', word],
   byTelephone: 'By telephone',
-  wantedAt: dated('Wanted for'),
+  wantedAt: dated('Scheduled for'),
   readyAt: dated('Promised for'),
   ...RECIPIENT,
   // The pages put this word where a collection has no address.
   line1: ['Address', line => line !== 'Collection' && text(line)],
   note: 'Note',
   lines: ['Dishes', lines => list(lines, dish)],
-  subtotalPence: amount('Dishes in all'),
+  subtotalPence: amount('Subtotal'),
   discountPence: amount('Discount'),
   deliveryFeePence: amount('Delivery fee'),
   serviceFeePence: amount('Service fee'),
   tipPence: amount('Tip'),
   totalPence: ['Total', money],
-  method: ['Way to pay', method => WAYS[method] ?? word(method)],
+  method: ['Payment method', method => WAYS[method] ?? word(method)],
   paid: 'Paid in full',
-  toCollectPence: amount('At the door'),
+  toCollectPence: amount('Due on delivery or collection'),
   collectedPence: amount('Collected'),
   online: ['Online payment', state => AT_STRIPE[state] ?? word(state)],
   onlinePence: amount('Held or charged'),
@@ -47,13 +47,13 @@ const LABELS = {
   handedOverAsPaid: 'Handed over as paid',
   unpaidPence: amount('Not paid'),
   owedPence: amount('Owed by the restaurant'),
-  url: 'Page to pay on',
-  payBy: dated('To be paid by'),
-  openedAt: dated('Reached the kitchen'),
+  url: 'Payment link',
+  payBy: dated('Payment deadline'),
+  openedAt: dated('Sent to the kitchen'),
   dispute: ['Dispute', word],
   refunds: ['Refunds', refunds => list(refunds, ({at, pence, state, reason}) => [`${fullDate(at)}: ${money(pence)} (${word(state).toLowerCase()})`, because(reason)])],
   courierName: 'Courier',
-  events: ['What happened', (events, order) => list(events, ({status, at, by, reason}) => [`${fullDate(at)} · ${word(by)} · ${statusOf(order, status)}`, because(reason)])],
+  events: ['Order history', (events, order) => list(events, ({status, at, by, reason}) => [`${fullDate(at)} · ${word(by)} · ${statusOf(order, status)}`, because(reason)])],
   erased: ERASED,
   id: 'Reference',
 };

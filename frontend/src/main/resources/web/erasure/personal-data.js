@@ -1,4 +1,4 @@
-// All that is known of a person, as GET /v1/personal-data gives it, in words and ready to print. It needs erasure.css.
+// Shows all the data held about a person, from GET /v1/personal-data, in a readable and printable form. It needs erasure.css.
 
 import {get} from '../shared/api.js';
 import {button, h, saveAs} from '../shared/dom.js';
@@ -11,10 +11,10 @@ export const EXPORT_MILLIS = 60_000;
 /** Of a longer list the rest waits for a click or for the printer, because a phone needs seconds for thousands of orders. */
 const AT_FIRST = 20;
 const COUNT = new Intl.NumberFormat('en-GB');
-const MAILS = {CONFIRM: 'Confirming the address', RESET: 'A new password', TEST: 'A test'};
+const MAILS = {CONFIRM: 'Email confirmation', RESET: 'Password reset', TEST: 'Test email'};
 const MAIL_STATES = {WANTED: 'Not sent yet', TAKEN: 'Being sent', DONE: 'Sent', GIVEN_UP: 'Could not be sent'};
-const THREADS = {ORDER: 'About an order', DIRECT: 'Between two accounts', BROADCAST: 'To many'};
-const PURPOSES = {CUSTOMER: 'Own orders', KITCHEN: 'New orders of a kitchen', COURIER: 'Offers of deliveries'};
+const THREADS = {ORDER: 'About an order', DIRECT: 'Direct message', BROADCAST: 'Broadcast'};
+const PURPOSES = {CUSTOMER: 'Order updates', KITCHEN: 'New restaurant orders', COURIER: 'Available deliveries'};
 
 const oneOf = words => value => words[value] ?? word(value);
 
@@ -29,10 +29,10 @@ export function personalData(data, {fileName}) {
   const none = all.filter(part => part.items.length === 0).map(part => part.title.toLowerCase());
   const download = () => saveAs(new Blob([JSON.stringify(data, null, 2)], {type: 'application/json'}), fileName);
   return h('div', {class: 'personal-data'},
-    h('p', {class: 'soft small'}, `As of ${fullDate(data.exportedAt)}. Times are those of London. The JSON file has the same data, and also technical details, such as the ids and allergens of dishes.`),
+    h('p', {class: 'soft small'}, `As of ${fullDate(data.exportedAt)}. Times are UK time. The JSON file has the same data plus technical details, such as dish IDs and allergens.`),
     h('p', {class: 'actions screen-only'}, button('Download as JSON', download, {class: 'main', id: 'download-data'}), button('Print', () => window.print(), {id: 'print-data'})),
     all.filter(part => part.items.length > 0).map(section),
-    none.length > 0 && h('section', {id: 'data-none'}, h('h2', {}, none.length === all.length ? 'Nothing was found' : 'What was not found'),
+    none.length > 0 && h('section', {id: 'data-none'}, h('h2', {}, none.length === all.length ? 'Nothing was found' : 'Data we do not hold'),
       h('p', {}, `No ${none.join(', no ')}.`)));
 }
 
@@ -74,25 +74,25 @@ function parts({order, restaurant}) {
   const at = dated('When');
   return {
     account: ['Account', labelled({
-      name: 'Name', role: ['Role', word], createdAt: dated('Made'), deleted: 'Closed', approval: ['As a courier', word],
+      name: 'Name', role: ['Role', word], createdAt: dated('Created'), deleted: 'Closed', approval: ['Courier status', word],
       jobs: ['Works at', jobs => Object.keys(jobs).length > 0 && list(Object.entries(jobs), ([id, job]) => [restaurant(id), `, as ${job.toLowerCase()}`])],
       restaurants: ['Owns', ids => list(ids, restaurant)], id: 'Reference',
     })],
     names: ['Registered names', text],
     addresses: ['Saved addresses', labelled({...RECIPIENT, at: dated('Saved')})],
-    emails: ['E-mail addresses', item => facts({...item, email: item.email ?? 'The address was removed.'}, {email: 'Address', at})],
+    emails: ['Email addresses', item => facts({...item, email: item.email ?? 'The address was removed.'}, {email: 'Address', at})],
     orders: ['Orders', orderFacts],
     deliveries: ['Deliveries as a courier', orderFacts],
     messages: ['Messages', item => facts({...item, written: item.written ? 'Sent' : 'Received'}, {
-      text: 'Text', at, written: 'Message', from: 'From', role: ['Written as', word], kind: ['Kind', oneOf(THREADS)], about: ['About', order],
+      text: 'Text', at, written: 'Message', from: 'From', role: ['Sender’s role', word], kind: ['Type', oneOf(THREADS)], about: ['About', order],
     }, ['id'])],
     notices: ['Notices', labelled({text: 'Text', by: 'By', at}, ['id'])],
     reviews: ['Reviews', labelled({orderId: ['About', order], stars: ['Rating', stars => plural(stars, 'star')], text: 'Text', by: 'Shown as', at})],
-    reviewAnswers: ['Answers to reviews', labelled({orderId: ['About', order], text: 'Text', at})],
+    reviewAnswers: ['Replies to reviews', labelled({orderId: ['About', order], text: 'Text', at})],
     favourites: ['Favourites', item => facts({...item, on: item.on ? 'Added' : 'Removed'}, {restaurantId: ['Restaurant', restaurant], on: 'Change', at})],
     devices: ['Devices for notifications', labelled({
-      kind: ['Told of', oneOf(PURPOSES)], restaurantId: ['Restaurant', restaurant], service: 'Carried by', area: 'Area', removed: 'Turned off', at,
+      kind: ['Notified about', oneOf(PURPOSES)], restaurantId: ['Restaurant', restaurant], service: 'Push service', area: 'Area', removed: 'Turned off', at,
     }, ['id'])],
-    mails: ['Mails', labelled({about: ['About', about => MAILS[about] ?? order(about)], state: ['State', oneOf(MAIL_STATES)], at})],
+    mails: ['Emails', labelled({about: ['About', about => MAILS[about] ?? order(about)], state: ['Status', oneOf(MAIL_STATES)], at})],
   };
 }

@@ -1,4 +1,4 @@
-// How far an erasure is. Its address needs no login, because the account is gone before the end.
+// Shows the progress of an erasure. The page needs no login, because the account is deleted before the erasure finishes.
 
 import {account, get, wait} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
@@ -12,10 +12,10 @@ const REFRESH_MILLIS = 3_000;
 
 /** In the order in which an erasure passes through them. */
 export const STAGES = {
-  ASKED: 'Open orders finish',
-  GATHERING: 'The servers find the data',
-  ERASING: 'The data is erased',
-  PURGING: 'The servers clear their files',
+  ASKED: 'Waiting for open orders',
+  GATHERING: 'Finding the data',
+  ERASING: 'Erasing the data',
+  PURGING: 'Clearing server files',
   COMPLETE: 'Complete',
 };
 
@@ -32,12 +32,12 @@ export async function followErasure(id, leaving, live, show) {
     const erasure = await get(`/v1/erasures/${encodeURIComponent(id)}`, {signal: leaving});
     await show(erasure, JSON.stringify(erasure) !== JSON.stringify(shown));
     shown = erasure;
-    live.textContent = erasure.stage === 'COMPLETE' ? '' : 'This page updates by itself. You can close it: the erasure goes on.';
+    live.textContent = erasure.stage === 'COMPLETE' ? '' : 'This page updates automatically. The erasure will continue if you close it.';
   };
   const follow = async () => {
     while (shown.stage !== 'COMPLETE' && !leaving.aborted) {
       await wait(REFRESH_MILLIS, leaving);
-      await look().catch(() => (live.textContent = 'No updates at the moment: trying again …'));
+      await look().catch(() => (live.textContent = 'Updates paused. Reconnecting…'));
     }
   };
   await look();
@@ -49,7 +49,7 @@ export async function progressView({argument: id, leaving}) {
   const news = h('div', {id: 'progress', role: 'status'});
   const live = h('p', {class: 'soft small'});
   const view = h('div', {}, h('h1', {}, 'Erasing your data'), news, live,
-    h('p', {}, 'Bookmark this page to look again later. It needs no login, and names nobody.'));
+    h('p', {}, 'Bookmark this page to check back later. It needs no login and shows no personal details.'));
   await followErasure(id, leaving, live, async (erasure, hasChanged) => {
     const isGuestLeft = await forgetIfDue(erasure) && await hasOrders();
     if (hasChanged) {
@@ -63,25 +63,25 @@ export async function progressView({argument: id, leaving}) {
 }
 
 const summary = ({stage, askedAt, completedAt, orders}) => stage === 'COMPLETE'
-  ? notice('good', h('p', {}, h('strong', {}, 'Your data is erased.'), completedAt && ` Every server had confirmed it on ${fullDate(completedAt)}.`,
+  ? notice('good', h('p', {}, h('strong', {}, 'Your data has been erased.'), completedAt && ` Confirmed by every server on ${fullDate(completedAt)}.`,
     orders > 0 && ` It was removed from ${plural(orders, 'order')}.`))
-  : notice('info', h('p', {}, h('strong', {}, 'It is not complete yet.'), ` It was asked for on ${fullDate(askedAt)}.`));
+  : notice('info', h('p', {}, h('strong', {}, 'The erasure is still in progress.'), ` It was requested on ${fullDate(askedAt)}.`));
 
 function steps(erasure, openOrders) {
   const now = Object.keys(STAGES).indexOf(erasure.stage);
   return h('ol', {class: 'stages'}, Object.values(STAGES).map((words, index) => index < now || erasure.stage === 'COMPLETE'
     ? h('li', {}, words, ' ', h('span', {class: 'tag good'}, 'Done'))
-    : index === now ? h('li', {'aria-current': 'step'}, h('strong', {}, words), ' ', h('span', {class: 'tag warn'}, 'Now'), awaited(erasure, openOrders))
+    : index === now ? h('li', {'aria-current': 'step'}, h('strong', {}, words), ' ', h('span', {class: 'tag warn'}, 'In progress'), awaited(erasure, openOrders))
       : h('li', {class: 'soft'}, words)));
 }
 
 const awaited = ({openOrderCount, missing}, openOrders) => [
   openOrderCount > 0 && h('div', {id: 'open-orders'},
-    h('p', {}, `It waits for ${plural(openOrderCount, 'open order')}. An order that is placed in the meantime is waited for and erased too.`),
+    h('p', {}, `Waiting for ${plural(openOrderCount, 'open order')}. Any order placed in the meantime will also be erased once it is finished.`),
     h('ul', {}, openOrders.map(link => h('li', {}, link)))),
   // While an order is open, no server has had its turn yet.
   openOrderCount === 0 && missing.length > 0 && h('p', {id: 'missing'},
-    `Each server has to confirm this step, which usually takes moments. One that is switched off does so when it is back. Still to confirm: ${missing.join(', ')}.`),
+    `Each server has to confirm this step, which usually takes moments. A server that is offline will confirm when it is back. Still to confirm: ${missing.join(', ')}.`),
 ];
 
 async function openOrder(id) {
@@ -94,4 +94,4 @@ async function openOrder(id) {
 const hasOrders = () => get('/v1/orders?limit=1', {patience: 0}).then(({items}) => items.length > 0, () => false);
 
 const guestLeft = () => notice('warn', h('p', {id: 'guest-left'},
-  'This browser has also placed orders without the account. They are not part of this erasure. ', h('a', {href: address('erase')}, 'Erase them too'), '.'));
+  'Guest orders were also placed from this browser. They are not part of this erasure. ', h('a', {href: address('erase')}, 'Erase them too'), '.'));

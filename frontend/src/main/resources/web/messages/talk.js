@@ -1,4 +1,4 @@
-// The messages about an order, and the form to write one.
+// The chat about an order: the list of messages and the form for sending one.
 
 import {get, newKey, post} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
@@ -64,7 +64,7 @@ function writing(path, done) {
       fill(said);
       await done();
     } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We do not know yet whether your message arrived. Send it again; it cannot appear twice.' : problem.message)));
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We could not confirm that your message was sent. Send it again: it will not appear twice.' : problem.message)));
     }
   }, {id: 'send', class: 'main'});
   return [text, said, h('p', {class: 'actions'}, send)];
@@ -76,7 +76,7 @@ const NAMES_FOR_CUSTOMERS = {customer: 'You', restaurant: 'Restaurant', courier:
 export function customerTalk(path, leaving) {
   const {list, look} = messageList(path, leaving, NAMES_FOR_CUSTOMERS, role => role === 'customer');
   return h('section', {class: 'panel', 'aria-labelledby': 'talk'},
-    h('h2', {id: 'talk'}, 'Messages'), h('p', {class: 'soft small'}, 'The restaurant and the courier can read them.'),
+    h('h2', {id: 'talk'}, 'Messages'), h('p', {class: 'soft small'}, 'The restaurant and the courier can read these messages.'),
     list, writing(path, look));
 }
 
@@ -91,5 +91,5 @@ const NAMES_FOR_WORKERS = {customer: 'Customer', restaurant: 'Restaurant', couri
 export function workerTalk(path, leaving, ours, heard = undefined) {
   const {list, look} = messageList(path, leaving, NAMES_FOR_WORKERS, role => role === ours, heard);
   return h('section', {class: 'panel', 'aria-labelledby': 'talk'}, h('h2', {id: 'talk'}, 'Messages'), list,
-    ours === 'operator' ? h('p', {class: 'soft'}, 'Operators can read messages but not write them.') : writing(path, look));
+    ours === 'operator' ? h('p', {class: 'soft'}, 'Operators can read messages but cannot send them.') : writing(path, look));
 }

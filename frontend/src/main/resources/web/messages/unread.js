@@ -1,4 +1,4 @@
-// Looks for messages about the orders on the board, because the stream of orders does not include them.
+// Polls for unread messages about the orders on the kitchen board, because the order stream does not include messages.
 
 import {get} from '../shared/api.js';
 import {read, write} from '../shared/store.js';

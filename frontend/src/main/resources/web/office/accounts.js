@@ -1,4 +1,4 @@
-// Accounts as operators see them: approving couriers, resetting passwords, deleting.
+// The operator's view of accounts: approving couriers, resetting passwords and deleting accounts.
 
 import {account, get, put, remove} from '../shared/api.js';
 import {confirmed, fill, h, notice} from '../shared/dom.js';
@@ -7,10 +7,10 @@ import {address} from '../shared/router.js';
 import {letterLinks} from './letters.js';
 import {action, issued, saying, sought} from './parts.js';
 
-const APPROVALS = {WAITING: ['warn', 'Not approved yet'], APPROVED: ['good', 'Approved'], WITHDRAWN: ['bad', 'Approval withdrawn']};
+const APPROVALS = {WAITING: ['warn', 'Awaiting approval'], APPROVED: ['good', 'Approved'], WITHDRAWN: ['bad', 'Approval withdrawn']};
 
 const LISTS = {
-  WAITING: {title: 'Couriers who wait', hint: 'An approved courier can take any public delivery, and reads its address. '
+  WAITING: {title: 'Awaiting approval', hint: 'An approved courier can claim any public delivery and see its address. '
     + 'A restaurant’s own driver needs no approval, and is not listed here.'},
   APPROVED: {title: 'Approved'},
   WITHDRAWN: {title: 'Withdrawn'},
@@ -27,7 +27,7 @@ export function couriers(approvals, leaving) {
   };
   const draw = () => fill(lists, approvals.map(approval => {
     const id = approval.toLowerCase();
-    return sought({id, ...LISTS[approval], kind: 'accounts', query: {approval}, what: 'account', card: each => accountCard(each, decided(id)), none: 'Nobody.', leaving});
+    return sought({id, ...LISTS[approval], kind: 'accounts', query: {approval}, what: 'account', card: each => accountCard(each, decided(id)), none: 'No couriers.', leaving});
   }));
   return draw();
 }
@@ -36,8 +36,8 @@ export async function couriersView({leaving}) {
   const {openToCouriers} = await get('/v1/settings', {signal: leaving});
   return [
     h('h1', {}, 'Couriers'),
-    openToCouriers && notice('warn', h('p', {}, 'Couriers who wait can deliver already, because the ',
-      h('a', {href: address('settings')}, 'settings'), ' let everybody deliver.')),
+    openToCouriers && notice('warn', h('p', {}, 'Couriers awaiting approval can already deliver, because the ',
+      h('a', {href: address('settings')}, 'settings'), ' allow anyone to deliver.')),
     h('div', {class: 'columns'}, couriers(Object.keys(LISTS), leaving)),
   ];
 }
@@ -52,16 +52,16 @@ export function accountCard(first, decided = told => told) {
     show(await put(`${path}/approval`, {approved}));
     return decided(notice('good', h('p', {}, done)));
   });
-  const reset = action('Reset link', 'reset', said, async () => [
-    h('p', {}, `Make sure that you are talking to ${name}: the link opens the account.`),
+  const reset = action('Password reset link', 'reset', said, async () => [
+    h('p', {}, `Make sure that you are talking to ${name}: this link gives access to the account.`),
     await issued({purpose: 'RESET', account: first.name}, `Choose a new password for ${name}.`)]);
   const end = action('Delete', 'delete', said, async () => {
-    if (!await confirmed(`Delete ${name}?`, 'Nobody can log in with this account again. This cannot be taken back. Its data stays until it is erased.', 'Delete it', 'Keep it')) {
+    if (!await confirmed(`Delete ${name}?`, 'Nobody will be able to log in to this account again. This cannot be undone. Its data is kept until it is erased.', 'Delete account', 'Keep account')) {
       return null;
     }
     await remove(path);
     fill(card);
-    return notice('good', h('p', {}, `${name} is deleted.`));
+    return notice('good', h('p', {}, `${name} has been deleted.`));
   });
   const show = ({role, approval, jobs, createdAt}) => {
     const work = Object.entries(jobs).map(([id, job]) => [h('a', {href: `/kitchen${address('staff', id)}`}, `${word(job)} of a restaurant`), ' · ']);
@@ -73,8 +73,8 @@ export function accountCard(first, decided = told => told) {
       h('p', {class: 'soft'}, work, `${isStaff ? 'Account' : role === 'RESTAURANT' ? 'Owner' : word(role)} since ${when(createdAt)}`),
       h('p', {class: 'actions'},
         approval && approval !== 'APPROVED' && decide(isOwnDriver ? 'Approve for public deliveries' : 'Approve', true, `${name} can take public deliveries.`),
-        approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? 'Bar from public deliveries' : 'Refuse') : 'Withdraw the approval',
-          false, `${name} gets no public deliveries.`),
+        approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? 'Block from public deliveries' : 'Reject') : 'Withdraw approval',
+          false, `${name} cannot take public deliveries.`),
         reset, first.id !== account()?.id && end),
       h('p', {class: 'actions'}, letterLinks({account: first.id})));
   };

@@ -1,4 +1,4 @@
-// The erasures of the cluster, and what each of them waits for.
+// The operator's list of erasures, with what each one is waiting for.
 
 import {followErasure, progressUrl, STAGES} from '../erasure/progress.js';
 import {get, withQuery} from '../shared/api.js';
@@ -16,25 +16,25 @@ export async function erasuresView({argument: id, leaving}) {
   const page = cursor => get(withQuery('/v1/erasures', {cursor}), {signal: leaving});
   const [first, settings] = await Promise.all([page(), get('/v1/settings', {signal: leaving})]);
   const row = erasure => h('li', {class: 'panel ticket', 'data-id': erasure.id}, card(erasure),
-    h('p', {}, h('a', {href: address('erasures', erasure.id)}, erasure.stage === 'COMPLETE' ? 'Details' : 'Follow it')));
+    h('p', {}, h('a', {href: address('erasures', erasure.id)}, erasure.stage === 'COMPLETE' ? 'Details' : 'View progress')));
   return [h('h1', {}, 'Erasures'), h('div', {class: 'editor'}, retentionHint(settings), letterForm(),
-    h('section', {id: 'erasures'}, h('h2', {}, 'So far'),
-      h('p', {class: 'soft small'}, 'The one that has changed last comes first. The ', h('a', {href: address('record', '', {kind: 'ERASURE'})}, 'record'), ' has those that an operator asked for.'),
+    h('section', {id: 'erasures'}, h('h2', {}, 'Erasure history'),
+      h('p', {class: 'soft small'}, 'Most recently updated first. The ', h('a', {href: address('record', '', {kind: 'ERASURE'})}, 'audit log'), ' lists the erasures that operators requested.'),
       paged(first, page, row, 'Nothing has been erased yet.')))];
 }
 
 /** The search shows no deleted accounts, but their data is still there. */
 function letterForm() {
-  const name = field('Name of the account', {id: 'letter-account', required: true, maxlength: 100, autocomplete: 'off'}, 'It can be a deleted one.');
+  const name = field('Username', {id: 'letter-account', required: true, maxlength: 100, autocomplete: 'off'}, 'This can be a deleted account.');
   const open = view => event => {
     event.preventDefault();
     form.reportValidity() && go(address(view, '', {account: name.input.value.trim()}));
   };
-  const form = h('form', {class: 'panel', onsubmit: open('data')}, h('h2', {}, 'Somebody has written to you'),
-    h('p', {}, 'People can see and erase their own data on the page ', h('a', {href: '/privacy'}, 'Privacy'), '. If they ask you, answer within a month, ',
-      'and make sure first that they are who they say. For a guest or a caller, ', h('a', {href: address('find', '', {days: '3660'})}, 'find their orders'), '.'),
+  const form = h('form', {class: 'panel', onsubmit: open('data')}, h('h2', {}, 'Handle a data request'),
+    h('p', {}, 'People can view and erase their own data under ', h('a', {href: '/privacy'}, 'Privacy'), '. If they ask you, respond within a month, ',
+      'and verify their identity first. For a guest or a telephone customer, ', h('a', {href: address('find', '', {days: '3660'})}, 'find their orders'), '.'),
     name, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Show their data'),
-      h('button', {type: 'button', class: 'quiet', id: 'letter-erase', onclick: open('erase')}, 'Erase …')));
+      h('button', {type: 'button', class: 'quiet', id: 'letter-erase', onclick: open('erase')}, 'Erase…')));
   return form;
 }
 
@@ -43,19 +43,19 @@ async function followed(id, leaving) {
   const live = h('p', {class: 'soft small'});
   const {kind} = await followErasure(id, leaving, live, (erasure, hasChanged) => hasChanged && fill(news, card(erasure)));
   const url = new URL(progressUrl(id), location.href).href;
-  return h('div', {class: 'editor'}, h('h2', {}, 'How far it is'), news, live, kind === 'PERSON' && h('p', {class: 'ticket'},
-    'For your answer: this address shows how far it is. It needs no login, and names nobody. ', h('a', {href: url, id: 'for-the-answer'}, url)));
+  return h('div', {class: 'editor'}, h('h2', {}, 'Progress'), news, live, kind === 'PERSON' && h('p', {class: 'ticket'},
+    'Include this link in your reply. It shows the progress, needs no login and shows no personal details. ', h('a', {href: url, id: 'for-the-answer'}, url)));
 }
 
 function card({kind, stage, askedAt, completedAt, orders, missing, openOrders}) {
   const isComplete = stage === 'COMPLETE';
   return [
-    h('h3', {}, kind === 'RETENTION' ? 'Old orders, by retention' : 'A person', h('span', {class: `tag ${isComplete ? 'good' : 'warn'}`}, STAGES[stage])),
-    h('p', {class: 'soft'}, [`Asked for on ${fullDate(askedAt)}`, isComplete && (completedAt ? `complete on ${fullDate(completedAt)}` : 'completed by a restore'),
+    h('h3', {}, kind === 'RETENTION' ? 'Old orders (retention period)' : 'Erasure request', h('span', {class: `tag ${isComplete ? 'good' : 'warn'}`}, STAGES[stage])),
+    h('p', {class: 'soft'}, [`Requested on ${fullDate(askedAt)}`, isComplete && (completedAt ? `completed on ${fullDate(completedAt)}` : 'completed by a restore'),
       `removed from ${plural(orders, 'order')}${isComplete ? '' : ' so far'}`].filter(Boolean).join(' · ')),
-    openOrders.length > 0 && [h('p', {}, `It waits for ${plural(openOrders.length, 'open order')}. An order that is still open seven days after it was due is not waited for.`),
+    openOrders.length > 0 && [h('p', {}, `Waiting for ${plural(openOrders.length, 'open order')}. The erasure stops waiting for an order seven days after it was due.`),
       h('ul', {}, openOrders.map((id, index) => h('li', {}, h('a', {href: address('find', '', {q: id})}, `Open order ${index + 1}`))))],
-    missing.length > 0 && h('p', {}, 'It waits for ', h('strong', {}, missing.join(', ')), '. That usually takes moments. Start a server that is off, or retire one that is lost. ',
-      h('a', {href: '/cluster'}, 'Watch the cluster')),
+    missing.length > 0 && h('p', {}, 'Waiting for ', h('strong', {}, missing.join(', ')), '. That usually takes moments. If a server is off, start it. If it is permanently lost, retire it. ',
+      h('a', {href: '/cluster'}, 'View cluster status')),
   ];
 }

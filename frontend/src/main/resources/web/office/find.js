@@ -1,4 +1,4 @@
-// One search box for restaurants, accounts and orders.
+// The operator's search for restaurants, accounts and orders.
 
 import {get, put} from '../shared/api.js';
 import {confirmed, field, fill, h, parts, select, submitted} from '../shared/dom.js';
@@ -14,12 +14,12 @@ const PERIODS = new Map([['1', '24 hours'], ['7', '7 days'], ['31', '31 days'], 
 
 /** With a restaurant's id, it searches only that restaurant's orders. */
 export function searchBox(id = '', text = '', days = '1') {
-  const said = field('What does the caller say?', {id: 'q', type: 'search', value: text, maxlength: 100, autocomplete: 'off'},
-    'An order’s number, a name, a phone number or a postcode.');
+  const said = field('Search for', {id: 'q', type: 'search', value: text, maxlength: 100, autocomplete: 'off'},
+    'An order number, name, phone number or postcode.');
   const find = () => go(address('find', id, {q: said.input.value.trim(), days: period.input.value}));
-  const period = select('Orders of the last', [...PERIODS], days, null, {id: 'days'});
+  const period = select('Orders from the last', [...PERIODS], days, null, {id: 'days'});
   return h('form', {class: 'panel editor', role: 'search', onsubmit: submitted(find)},
-    h('div', {class: 'pair'}, said, period), h('button', {type: 'submit', class: 'main', id: 'find'}, 'Find'));
+    h('div', {class: 'pair'}, said, period), h('button', {type: 'submit', class: 'main', id: 'find'}, 'Search'));
 }
 
 export async function findView({argument: id, query, leaving}) {
@@ -32,11 +32,11 @@ export async function findView({argument: id, query, leaving}) {
   }), choice.bar);
   if (id) {
     const {name} = await get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving});
-    return [h('h1', {}, `Orders of ${typed(name)}`), searchBox(id, q, days),
+    return [h('h1', {}, `Orders at ${typed(name)}`), searchBox(id, q, days),
       h('p', {}, h('a', {href: address('find', '', {q, days})}, 'Search everywhere')), h('div', {class: 'editor'}, orders())];
   }
   return [
-    h('h1', {}, 'Find'), searchBox('', q, days),
+    h('h1', {}, 'Search'), searchBox('', q, days),
     h('div', {class: 'columns'}, q && orders(),
       sought({id: 'restaurants', title: 'Restaurants', kind: 'restaurants', query: {q}, what: 'restaurant', card: restaurantCard, none: 'None.', leaving}),
       sought({id: 'accounts', title: 'Accounts', kind: 'accounts', query: {q}, what: 'account', card: accountCard, none: 'None.', leaving})),
@@ -46,19 +46,19 @@ export async function findView({argument: id, query, leaving}) {
 function restaurantCard({id, name, address: street, postcode, phone, listed, owner: firstOwner}) {
   const said = saying();
   const owned = h('p', {class: 'actions'});
-  const invite = action('Invite its owner', 'invite', said, () => issued({purpose: 'OWNER', restaurantId: id}, `Run ${typed(name)} on Grapevine.`));
-  const dismiss = owner => action('Remove the owner', 'dismiss', said, async () => {
-    if (await confirmed(`Take ${typed(name)} from ${typed(owner)}?`, 'It stays open, and its staff go on working. You can then invite another owner.', 'Remove the owner', 'Keep the owner')) {
+  const invite = action('Invite owner', 'invite', said, () => issued({purpose: 'OWNER', restaurantId: id}, `Run ${typed(name)} on Grapevine.`));
+  const dismiss = owner => action('Remove owner', 'dismiss', said, async () => {
+    if (await confirmed(`Remove ${typed(owner)} as owner of ${typed(name)}?`, 'The restaurant stays open and its staff keep their access. You can then invite a new owner.', 'Remove owner', 'Keep owner')) {
       await put(`/v1/restaurants/${encodeURIComponent(id)}/owner`, {account: null});
       show(null);
     }
   });
   const show = owner => fill(owned, owner ? [h('span', {}, 'Owner: ', h('a', {href: address('find', '', {q: owner})}, h('bdi', {}, owner))), dismiss(owner)] : invite);
   return [
-    h('h3', {}, h('bdi', {}, name), !listed && h('span', {class: 'tag warn'}, 'Off the lists')),
+    h('h3', {}, h('bdi', {}, name), !listed && h('span', {class: 'tag warn'}, 'Unlisted')),
     h('p', {class: 'soft'}, parts(street, postcode)), phone && h('p', {}, ringing(phone)),
-    h('p', {class: 'actions'}, h('a', {href: address('find', id), 'data-do': 'orders'}, 'Search its orders'), h('a', {href: `/kitchen${address('inbox', id)}`}, 'Its kitchen'),
-      action('Its Stripe account', 'stripe-account', said, () => stripeAccountForm(id))),
+    h('p', {class: 'actions'}, h('a', {href: address('find', id), 'data-do': 'orders'}, 'Search orders'), h('a', {href: `/kitchen${address('inbox', id)}`}, 'Open kitchen'),
+      action('Stripe account', 'stripe-account', said, () => stripeAccountForm(id))),
     show(firstOwner), said,
   ];
 }

@@ -1,4 +1,4 @@
-// Invitations for owners and operators.
+// Creates invitation links for restaurant owners and operators.
 
 import {h} from '../shared/dom.js';
 import {address} from '../shared/router.js';
@@ -7,17 +7,17 @@ import {action, issued, saying} from './parts.js';
 export async function inviteView() {
   return [
     h('h1', {}, 'Invite'), ownerInvitation(),
-    invitation('OPERATOR', 'An operator', 'Become an operator of our Grapevine.',
-      'Operators read every order, reset every password and change the settings, as you do.'),
+    invitation('OPERATOR', 'An operator', 'Join our Grapevine site as an operator.',
+      'Like you, operators can view any order, reset any password and change the settings.'),
     h('p', {class: 'soft'}, 'Owners invite their managers, cooks and drivers in the kitchen, under Staff.'),
   ];
 }
 
 export const ownerInvitation = () => invitation('OWNER', 'The owner of a new restaurant', 'Open your restaurant on Grapevine.',
-  ['They make an account, and enter their restaurant themselves. If it is here already, ', h('a', {href: address('find')}, 'find it'), ' and invite its owner there.']);
+  ['They create an account and add their restaurant themselves. If it is already listed, ', h('a', {href: address('find')}, 'find it'), ' and invite its owner there.']);
 
 function invitation(purpose, title, message, text) {
   const said = saying();
   return h('section', {class: 'panel editor', id: `invite-${purpose.toLowerCase()}`}, h('h2', {}, title), h('p', {}, text),
-    h('p', {}, action('Make a link', 'invite', said, () => issued({purpose}, message))), said);
+    h('p', {}, action('Create invitation link', 'invite', said, () => issued({purpose}, message))), said);
 }

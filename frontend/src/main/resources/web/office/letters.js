@@ -1,4 +1,4 @@
-// For somebody who has written a letter: an operator shows or erases their data.
+// Lets an operator handle a data request: show or erase the data of a customer who has asked for it.
 
 import {EXPORT_MILLIS, personalData} from '../erasure/personal-data.js';
 import {saving, tick} from '../restaurants/kitchen-form.js';
@@ -13,7 +13,7 @@ const CHOSEN_MAX = 100;
 /** @param whom {account: its id} or {order: its id} */
 export const letterLinks = whom => [
   h('a', {href: address('data', '', whom), 'data-do': 'data'}, 'Show their data'),
-  h('a', {href: address('erase', '', whom), 'data-do': 'erase'}, 'Erase …')];
+  h('a', {href: address('erase', '', whom), 'data-do': 'erase'}, 'Erase…')];
 
 /** Somebody who has ordered on several devices is several guests, so their orders can be chosen together. */
 export function orderChoice() {
@@ -21,11 +21,11 @@ export function orderChoice() {
   const bar = h('p', {class: 'actions', role: 'status'});
   const turn = (id, isChosen) => {
     isChosen ? chosen.add(id) : chosen.delete(id);
-    fill(bar, chosen.size > CHOSEN_MAX ? `Choose at most ${CHOSEN_MAX} orders at a time.` : chosen.size > 0
-      && button(`Erase ${plural(chosen.size, 'chosen order')} …`, () => go(address('erase', '', {order: [...chosen].join(',')})), {id: 'erase-chosen'}));
+    fill(bar, chosen.size > CHOSEN_MAX ? `Select at most ${CHOSEN_MAX} orders at a time.` : chosen.size > 0
+      && button(`Erase ${plural(chosen.size, 'selected order')}…`, () => go(address('erase', '', {order: [...chosen].join(',')})), {id: 'erase-chosen'}));
   };
   const actions = order => !order.erased && h('div', {}, h('p', {class: 'actions'}, letterLinks({order: order.id})),
-    tick('Choose, to erase several', {'data-do': 'choose', checked: chosen.has(order.id), onchange: event => turn(order.id, event.target.checked)}));
+    tick('Select for erasure', {'data-do': 'choose', checked: chosen.has(order.id), onchange: event => turn(order.id, event.target.checked)}));
   return {bar, actions};
 }
 
@@ -36,14 +36,14 @@ export async function dataView({query, leaving}) {
   }
   const data = await get(withQuery('/v1/personal-data', whom), {signal: leaving, millis: EXPORT_MILLIS});
   const name = data.account?.name ?? data.orders.find(order => order.id === whom.order && !order.erased)?.deliverTo?.name;
-  return h('div', {class: 'editor'}, h('h1', {}, name ? `The data of ${typed(name)}` : 'The data of a customer'),
-    h('p', {class: 'soft screen-only'}, 'The record notes that you have seen this. Send it only to the person themselves. ',
-      !data.account && 'What they have ordered on another device, or by telephone, is kept apart: search for those orders too. ',
-      h('a', {href: address('erase', '', whom)}, 'Erase …')),
+  return h('div', {class: 'editor'}, h('h1', {}, name ? `Personal data of ${typed(name)}` : 'Personal data of a customer'),
+    h('p', {class: 'soft screen-only'}, 'Your access is recorded in the audit log. Send this data only to the person it belongs to. ',
+      !data.account && 'Orders placed on a different device or by telephone are stored separately, so search for those too. ',
+      h('a', {href: address('erase', '', whom)}, 'Erase…')),
     personalData(data, {fileName: 'personal-data.json'}));
 }
 
-const nobody = () => [h('h1', {}, 'Nobody is chosen'), h('p', {}, h('a', {href: address('find')}, 'Find an account or an order'), ' first.')];
+const nobody = () => [h('h1', {}, 'No customer selected'), h('p', {}, h('a', {href: address('find')}, 'Find an account or an order'), ' first.')];
 
 export async function eraseView({query, leaving}) {
   const account = query.get('account');
@@ -60,29 +60,29 @@ export async function eraseView({query, leaving}) {
     read: () => Number(form.querySelector(':checked').value),
     save: async (index, key) => {
       const {wish, what} = options[index];
-      if (!await confirmed('Erase it for good?', `This erases ${what}. It cannot be undone.`, 'Yes, erase it', 'No, keep it', {noFirst: true})) {
+      if (!await confirmed('Permanently erase this data?', `This erases ${what}. It cannot be undone.`, 'Yes, erase it', 'No, keep it', {noFirst: true})) {
         return [null, notice('info', h('p', {}, 'Nothing was erased.'))];
       }
       const {id} = await post('/v1/erasures', wish, {key});
       go(address('erasures', id), {replace: true});
       return null;
     },
-  }, orders.length > 0 && h('ul', {}, orders.map(orderLine)), h('fieldset', {}, h('legend', {}, 'What is erased'), choices),
-  h('p', {class: 'hint'}, 'Names, addresses, phones, e-mail addresses, notes, messages and notifications go from every server. ',
-    'Amounts, dishes and VAT stay. Open orders finish first. If the person also wants to see their data, show it before you erase it.'));
-  return [h('h1', {}, 'Erase somebody’s data'), form];
+  }, orders.length > 0 && h('ul', {}, orders.map(orderLine)), h('fieldset', {}, h('legend', {}, 'What to erase'), choices),
+  h('p', {class: 'hint'}, 'Names, addresses, phone numbers, email addresses, notes, messages and notifications are removed from every server. ',
+    'Amounts, dishes and VAT are kept. Open orders are completed first. If the person also wants to see their data, show it before you erase it.'));
+  return [h('h1', {}, 'Erase personal data'), form];
 }
 
 const preview = (wish, leaving) => get(withQuery('/v1/erasure-preview', wish), {signal: leaving});
 
 const counted = ({orders, moreOrders}) => `${moreOrders ? 'more than ' : ''}${plural(orders, 'order')}`;
 
-const wholeAccount = found => `the account ${typed(found.account.name)}, with ${counted(found)} and all else that is known of it`;
+const wholeAccount = found => `the account ${typed(found.account.name)}, with ${counted(found)} and all its other data`;
 
 async function ofAccount(account, leaving) {
   const found = await preview({account}, leaving);
   // By its id: the name could be another's by the time of the click.
-  return {wish: {account: found.account.id}, what: wholeAccount(found), label: `All of ${wholeAccount(found)}. Nobody can log in with it again`};
+  return {wish: {account: found.account.id}, what: wholeAccount(found), label: `All of ${wholeAccount(found)}. Nobody will be able to log in to it again`};
 }
 
 async function ofOrders(orderIds, leaving) {
@@ -94,7 +94,7 @@ async function ofOrders(orderIds, leaving) {
   }
   const names = [...new Set(orders.filter(order => !order.erased && order.deliverTo?.name).map(order => typed(order.deliverTo.name)))].join(' and ') || 'this customer';
   const found = await whole;
-  const all = found.refusal ? `all that is known of ${names}` : found.account ? wholeAccount(found) : `all that is known of ${names}, with ${counted(found)}`;
+  const all = found.refusal ? `all data held about ${names}` : found.account ? wholeAccount(found) : `all data held about ${names}, with ${counted(found)}`;
   return [orders, [
     {wish: {orderIds, wholeCustomer: true}, what: all, label: `Everything: ${all}`, refusal: found.refusal},
     {wish: {orderIds, wholeCustomer: false}, what: `the personal data in ${plural(orders.length, 'order')} of ${names}`,

@@ -1,4 +1,4 @@
-// E-mail in the office: the sender's address, a test, and how the last mails went.
+// The operator's email settings: the sender address, a test email, and the status of recent emails.
 
 import {ADDRESS} from '../contacts/email.js';
 import {saving} from '../restaurants/kitchen-form.js';
@@ -8,8 +8,8 @@ import {when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 
 const KINDS = {
-  PLACED: 'Confirmation of an order', REJECTED: 'Refusal', EXPIRED: 'Order not answered', CANCELLED: 'Cancellation', DELIVERY_FAILED: 'Failed delivery',
-  RESUMED: 'Order goes ahead', DELAYED: 'Delay', CONFIRM: 'Link to confirm an address', RESET: 'Link for a new password', TEST: 'Test',
+  PLACED: 'Order confirmation', REJECTED: 'Order declined', EXPIRED: 'Order expired', CANCELLED: 'Cancellation', DELIVERY_FAILED: 'Failed delivery',
+  RESUMED: 'Order reinstated', DELAYED: 'Delay', CONFIRM: 'Email confirmation link', RESET: 'Password reset link', TEST: 'Test',
 };
 const STATES = {WANTED: ['Waiting', 'warn'], TAKEN: ['Being sent', 'warn'], DONE: ['Sent', 'good'], GIVEN_UP: ['Not sent', 'bad']};
 const LOOK_MILLIS = 1_000;
@@ -20,9 +20,9 @@ export async function mailView({leaving}) {
   const list = h('div', {id: 'mails'});
   const show = ({items}) => fill(list, items.length === 0 ? h('p', {class: 'soft'}, 'None yet.') : h('ul', {class: 'plain'}, items.map(card)));
   const look = () => get('/v1/mails', {signal: leaving});
-  const from = field('Sender’s address', {id: 'mail-from', ...ADDRESS, autocomplete: 'off', value: settings.mailFrom ?? ''},
-    'Your mail server must be allowed to send from it, and customers’ replies go there. Leave it empty to send no mail.');
-  const to = field('Your own address', {id: 'test-to', ...ADDRESS, required: true, value: own.email ?? ''}, 'It becomes the address of your account.');
+  const from = field('Sender address', {id: 'mail-from', ...ADDRESS, autocomplete: 'off', value: settings.mailFrom ?? ''},
+    'Your mail server must be allowed to send from it, and customers’ replies go there. Leave blank to turn email off.');
+  const to = field('Your email address', {id: 'test-to', ...ADDRESS, required: true, value: own.email ?? ''}, 'This will also be saved as your account’s email address.');
   const test = async (body, key) => {
     let page = await post('/v1/mails/test', body, {key});
     const id = page.items.find(({kind}) => kind === 'TEST')?.id;
@@ -32,26 +32,26 @@ export async function mailView({leaving}) {
       page = await look();
     }
     show(page);
-    return mine()?.state === 'DONE' ? 'The mail server has taken it. Look in your mailbox, and among the spam.'
-      : ['', notice('bad', h('p', {}, mine()?.note ?? 'It has not been sent yet. See the list below.'))];
+    return mine()?.state === 'DONE' ? 'The mail server accepted the test email. Check your inbox and spam folder.'
+      : ['', notice('bad', h('p', {}, mine()?.note ?? 'The test email has not been sent yet. See the list below.'))];
   };
   show(first);
   return [
-    h('h1', {}, 'E-mail'),
-    h('p', {}, 'Customers get their confirmation, news of a refusal or a delay, and links for a new password. Start every replica manager with ',
+    h('h1', {}, 'Email'),
+    h('p', {}, 'Customers get order confirmations, updates when an order is declined or delayed, and password reset links. Start every replica manager with ',
       h('code', {}, '--mail-server'), ' first.'),
-    !settings.publicUrl && notice('warn', h('p', {}, 'Mails have links, so first give this site’s public address in the ', h('a', {href: address('settings')}, 'settings'), '.')),
+    !settings.publicUrl && notice('warn', h('p', {}, 'Emails contain links, so first enter this site’s public address in the ', h('a', {href: address('settings')}, 'settings'), '.')),
     saving({
       id: 'mail', label: 'Save', fields: () => ({'/mailFrom': from}),
       read: () => ({mailFrom: from.input.value.trim()}),
       save: async (body, key) => {
         from.input.value = (await put('/v1/settings', body, {key})).mailFrom ?? '';
-        return body.mailFrom ? 'Saved. Mail is on.' : 'Saved. Mail is off.';
+        return body.mailFrom ? 'Saved. Email is on.' : 'Saved. Email is off.';
       },
     }, from),
-    saving({id: 'test', label: 'Send a test mail', fields: () => ({'/email': to}), read: () => ({email: to.input.value}), save: test}, to),
-    h('h2', {}, 'The last mails'),
-    h('p', {}, button('Look again', () => look().then(show, problem => fill(list, complaint(problem))), {class: 'quiet', id: 'again'})),
+    saving({id: 'test', label: 'Send test email', fields: () => ({'/email': to}), read: () => ({email: to.input.value}), save: test}, to),
+    h('h2', {}, 'Recent emails'),
+    h('p', {}, button('Refresh', () => look().then(show, problem => fill(list, complaint(problem))), {class: 'quiet', id: 'again'})),
     list,
   ];
 }
@@ -59,4 +59,4 @@ export async function mailView({leaving}) {
 const card = ({kind, orderId, state, at, nextAt, note}) => h('li', {class: 'panel ticket'},
   h('p', {}, h('span', {class: `tag ${STATES[state][1]}`}, STATES[state][0]), ' ', h('strong', {}, KINDS[kind] ?? kind), `, ${when(at)}`),
   orderId && h('p', {class: 'soft small'}, orderId),
-  note && state !== 'DONE' && h('p', {}, note, nextAt && ` Next try: ${when(nextAt)}.`));
+  note && state !== 'DONE' && h('p', {}, note, nextAt && ` Next attempt: ${when(nextAt)}.`));

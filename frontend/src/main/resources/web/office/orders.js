@@ -1,4 +1,4 @@
-// Orders as operators see them, and the ones that are stuck.
+// The operator's order cards, and the lists of stuck orders.
 
 import {commander, courierOf, linesOf, withReason} from '../orders/cards.js';
 import {corrections} from '../orders/corrections.js';
@@ -11,9 +11,9 @@ import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
 const STUCK = [
-  ['UNANSWERED', 'Unanswered', 'For three minutes or more. Ring the restaurant. If nobody is there, pause it.'],
-  ['NO_COURIER', 'Ready without a courier', 'Ring the restaurant: it can hand the order to its own driver, or take it out itself.'],
-  ['LATE', 'Late', 'Past the time that the customer sees. Ring the restaurant, then tell the customer.'],
+  ['UNANSWERED', 'Unanswered', 'Waiting for three minutes or more. Ring the restaurant, and pause it if nobody answers.'],
+  ['NO_COURIER', 'Ready without a courier', 'Ring the restaurant: it can assign one of its own drivers or deliver the order itself.'],
+  ['LATE', 'Late', 'Past the estimated time shown to the customer. Ring the restaurant, then update the customer.'],
 ];
 
 export const stuckOrders = leaving => STUCK.map(([reason, title, hint]) => sought({
@@ -30,7 +30,7 @@ export function orderCard(leaving, more = () => null) {
   const phones = new Map();
   const phoneOf = id => {
     phones.has(id) || phones.set(id, get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving}));
-    return phones.get(id).then(({phone}) => phone ? ringing(phone) : 'it has given no phone', () => 'its phone could not be read');
+    return phones.get(id).then(({phone}) => phone ? ringing(phone) : 'no phone number', () => 'could not load the phone number');
   };
   return first => {
     const card = h('div');
@@ -56,7 +56,7 @@ function facts(order) {
     h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
       expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
     h('p', {}, dueMark(order)), moneyTrouble(order),
-    order.erased ? h('p', {class: 'soft'}, ERASED) : h('p', {}, parts(to?.name, ...(isDelivery ? [...addressLines(to ?? {}), order.postcode] : ['collects']))),
+    order.erased ? h('p', {class: 'soft'}, ERASED) : h('p', {}, parts(to?.name, ...(isDelivery ? [...addressLines(to ?? {}), order.postcode] : ['collection']))),
     to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
     h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),
   ];
@@ -76,7 +76,7 @@ const actions = (order, ...more) =>
 function help(order, command, phoneOf) {
   const phone = h('span', {}, '…');
   phoneOf(order.restaurantId).then(found => fill(phone, found));
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why? The customer reads this.', reason => command('cancel', {reason}));
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason (shown to the customer)', reason => command('cancel', {reason}));
   return [h('p', {}, 'Restaurant: ', phone),
-    actions(order, h('a', {href: `/kitchen${address('hours', order.restaurantId)}`}, 'Pause the restaurant'), cancel.open), cancel.form];
+    actions(order, h('a', {href: `/kitchen${address('hours', order.restaurantId)}`}, 'Pause restaurant'), cancel.open), cancel.form];
 }

@@ -1,4 +1,4 @@
-// Parts that the office's views share.
+// Components shared by the office's views.
 
 import {get, post, withQuery} from '../shared/api.js';
 import {button, fill, h, trying} from '../shared/dom.js';
@@ -27,7 +27,7 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
   const look = async () => {
     const items = [];
     let page;
-    state.textContent = 'Looking …';
+    state.textContent = 'Searching…';
     try {
       for (let pages = 0; pages < PAGES_MAX && items.length < FOUND_ENOUGH && (pages === 0 || cursor); pages++) {
         page = await get(withQuery(`/v1/office/${kind}`, {...query, cursor}), {signal: leaving});
@@ -39,7 +39,7 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
       state.classList.toggle('none', !cursor && shown.size + items.length === 0);
       more.hidden = !cursor;
     } catch (problem) {
-      state.textContent = `This list is not complete. ${problem.message}`;
+      state.textContent = `This list is incomplete. ${problem.message}`;
       more.hidden = false;
     }
     for (const item of later ? items.sort(later) : items) {
@@ -48,9 +48,9 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
     }
   };
   const howFar = (found, {restaurantsLeft}) => cursor
-    ? `Found ${found} among ${plural(looked, what)} so far. There are more to look at${restaurantsLeft > 1 ? `, in ${restaurantsLeft} restaurants` : ''}.`
-    : found === 0 ? none : `Found ${found}. That is all.`;
-  const more = button('Look further', look, {class: 'quiet', hidden: true, 'data-do': 'more'});
+    ? `Found ${found} among ${plural(looked, what)} so far. There are more to search${restaurantsLeft > 1 ? `, in ${restaurantsLeft} restaurants` : ''}.`
+    : found === 0 ? none : `Found ${found} in total.`;
+  const more = button('Search more', look, {class: 'quiet', hidden: true, 'data-do': 'more'});
   look();
   return h('section', {id, 'aria-labelledby': `${id}-title`}, h('h2', {id: `${id}-title`}, title), hint && h('p', {class: 'soft small'}, hint), list, state, more);
 }

@@ -1,4 +1,4 @@
-// The record of special rights: who did what, and when.
+// The audit log view: who performed which privileged action, and when.
 
 import {get, withQuery} from '../shared/api.js';
 import {h, select} from '../shared/dom.js';
@@ -11,23 +11,23 @@ const ROLES = {CUSTOMER: 'a customer', COURIER: 'a courier', RESTAURANT: 'an own
 /** For each kind: its name in the filter, and what its doer did. */
 const KINDS = {
   COURIER_APPROVED: ['Couriers approved', ({account}) => ['approved the courier ', person(account)]],
-  APPROVAL_WITHDRAWN: ['Couriers refused or withdrawn', ({account}) => ['barred ', person(account), ' from public deliveries']],
+  APPROVAL_WITHDRAWN: ['Couriers rejected or blocked', ({account}) => ['blocked ', person(account), ' from public deliveries']],
   REFUND: ['Refunds', ({details, order, restaurant}) => [`refunded ${money(details.pence)} of `, orderLink(order), ' at ', place(restaurant)]],
   REFUND_REPAID: ['Failed refunds repaid', ({order}) => ['marked a failed refund of ', orderLink(order), ' as repaid']],
   ORDER_CANCELLED: ['Completed orders cancelled', ({order}) => ['cancelled the completed ', orderLink(order)]],
-  ORDER_SHORTENED: ['Dishes taken off', ({order}) => ['took dishes off the completed ', orderLink(order)]],
-  RESET_LINK: ['Reset links', ({account}) => ['made a link that resets the password of ', person(account)]],
+  ORDER_SHORTENED: ['Items removed', ({order}) => ['removed items from the completed ', orderLink(order)]],
+  RESET_LINK: ['Password reset links', ({account}) => ['created a password reset link for ', person(account)]],
   INVITATION: ['Invitations', ({details: {job, role}, restaurant}) =>
     [`invited ${job ? `a ${job.toLowerCase()}` : ROLES[role]}`, restaurant && [' to ', place(restaurant)]]],
   ACCOUNT_CREATED: ['Accounts created', ({account, details}) => ['created ', person(account), ` as ${ROLES[details.role]}`]],
   ACCOUNT_DELETED: ['Accounts deleted', ({account}) => ['deleted ', person(account)]],
-  RESTAURANT_GIVEN: ['Restaurants given', ({by, account, restaurant}) =>
-    by.id === account.id ? ['became the owner of ', place(restaurant)] : ['gave ', place(restaurant), ' to ', person(account)]],
-  OWNER_REMOVED: ['Owners removed', ({account, restaurant}) => ['took ', place(restaurant), ' from ', person(account)]],
+  RESTAURANT_GIVEN: ['Restaurants assigned', ({by, account, restaurant}) =>
+    by.id === account.id ? ['became the owner of ', place(restaurant)] : ['assigned ', place(restaurant), ' to ', person(account)]],
+  OWNER_REMOVED: ['Owners removed', ({account, restaurant}) => ['removed ', person(account), ' as owner of ', place(restaurant)]],
   SETTINGS: ['Settings', ({details}) => `changed ${details.changes.length === 1 ? 'a setting' : 'settings'}`],
-  EXPORT: ['Data shown', entry => ['saw the data of ', subject(entry)]],
+  EXPORT: ['Personal data viewed', entry => ['viewed the data of ', subject(entry)]],
   ERASURE: ['Erasures', entry => ['asked to erase the data of ', subject(entry)]],
-  RETENTION: ['Runs of retention', ({details}) => `began to erase the personal data of orders older than ${plural(details.months, 'month')}`],
+  RETENTION: ['Retention clean-ups', ({details}) => `started erasing the personal data of orders older than ${plural(details.months, 'month')}`],
 };
 
 const onOff = isOn => isOn ? 'on' : 'off';
@@ -41,9 +41,9 @@ const SETTINGS = {
   postcodeLookups: ['Postcode look-ups', onOff],
   onlinePayments: ['Online payments', onOff],
   publicUrl: ['Public address', String, 'none'],
-  mailFrom: ['Sender of e-mails', domain => `an address at ${domain.slice(1)}`, 'none'],
+  mailFrom: ['Email sender', domain => `an address at ${domain.slice(1)}`, 'none'],
   retentionMonths: ['Retention', months => plural(months, 'month'), 'none'],
-  addressExceptions: ['Exceptions for webhooks', addresses => addresses.join(', ') || 'none'],
+  addressExceptions: ['Webhook exceptions', addresses => addresses.join(', ') || 'none'],
 };
 
 export async function recordView({query, leaving}) {
@@ -51,11 +51,11 @@ export async function recordView({query, leaving}) {
   const page = cursor => get(withQuery('/v1/record', {kind, cursor}), {signal: leaving});
   const choices = [['', 'Everything'], ...Object.entries(KINDS).map(([value, [label]]) => [value, label])];
   return [
-    h('h1', {}, 'Record'),
+    h('h1', {}, 'Audit log'),
     h('div', {class: 'editor', id: 'record'},
-      h('p', {class: 'soft'}, 'What operators and owners have done with their special rights, the newest first. Nobody can change or remove an entry.'),
+      h('p', {class: 'soft'}, 'Privileged actions by operators and owners, newest first. Entries cannot be changed or removed.'),
       select('Show', choices, kind, chosen => go(address('record', '', {kind: chosen})), {id: 'kind'}),
-      paged(await page(), page, row, kind ? 'Nothing of this kind has been recorded.' : 'Nothing has been recorded yet.')),
+      paged(await page(), page, row, kind ? 'No entries of this type.' : 'No entries yet.')),
   ];
 }
 
@@ -66,7 +66,7 @@ function row(entry) {
     h('p', {}, h('strong', {}, doer(entry.by)), ' ', did, '.'),
     changes && h('ul', {}, changes.map(change)),
     h('p', {class: 'soft small'}, h('time', {datetime: entry.at}, fullDate(entry.at)),
-      erasureId && [' · ', h('a', {href: address('erasures', erasureId)}, 'How far it is')]));
+      erasureId && [' · ', h('a', {href: address('erasures', erasureId)}, 'Progress')]));
 }
 
 function change({setting, from, to}) {
@@ -75,7 +75,7 @@ function change({setting, from, to}) {
   return h('li', {}, `${name}: from ${shown(from)} to ${shown(to)}`);
 }
 
-const doer = by => by.kind === 'ACCOUNT' ? person(by, 'An') : by.kind === 'CLUSTER' ? 'The cluster' : 'A holder of the cluster’s credential';
+const doer = by => by.kind === 'ACCOUNT' ? person(by, 'An') : by.kind === 'CLUSTER' ? 'The cluster' : 'Someone with the cluster credential';
 
 /** The end of its id tells one erased account from another. */
 const person = ({id, name}, an = 'an') => name ? h('bdi', {}, name) : `${an} erased account (…${id.slice(-4)})`;

@@ -1,4 +1,4 @@
-// How long orders keep personal data: the setting, and the question before it erases more.
+// The data retention setting, and the confirmation shown before a shorter period erases more data.
 
 import {tick} from '../restaurants/kitchen-form.js';
 import {get} from '../shared/api.js';
@@ -10,33 +10,33 @@ const MONTHS_MAX = 120;
 const MONTHS_USUAL = 13;
 const DATE = new Intl.DateTimeFormat('en-GB', {dateStyle: 'long', timeZone: 'Europe/London'});
 
-const NONE_SET = 'No retention is set, so names, addresses and phones stay until somebody asks. An upgraded cluster erases nothing before you choose. ';
+const NONE_SET = 'No retention period is set, so names, addresses and phone numbers are kept until someone asks to erase them. An upgraded cluster erases nothing until you set a period. ';
 
 /** For the views that are not the settings. Nothing if a retention is set. */
 export const retentionHint = ({retentionMonths}) => !retentionMonths
-  && notice('info', h('p', {id: 'no-retention'}, NONE_SET, h('a', {href: address('settings')}, 'Choose in the settings')));
+  && notice('info', h('p', {id: 'no-retention'}, NONE_SET, h('a', {href: address('settings')}, 'Set a retention period')));
 
 /** A group of the settings' form. */
 export function retentionChoice(months) {
   const on = tick('Erase the personal data of old orders', {id: 'retention', checked: months > 0, onchange: () => turn()});
-  const kept = field('Months to keep it', {id: 'retention-months', inputmode: 'numeric', required: true, value: String(months || MONTHS_USUAL)},
-    `From 1 to ${MONTHS_MAX}. With ${MONTHS_USUAL}, you can still look into an order of a year ago.`);
+  const kept = field('Retention period in months', {id: 'retention-months', inputmode: 'numeric', required: true, value: String(months || MONTHS_USUAL)},
+    `From 1 to ${MONTHS_MAX}. With ${MONTHS_USUAL}, you can still look up an order from a year ago.`);
   const turn = () => (kept.hidden = kept.input.disabled = !on.input.checked);
   turn();
   const read = () => {
     const typed = Number(/^\s*(\d+)\s*(?:months?)?\s*$/i.exec(kept.input.value)?.[1]);
     const isWrong = on.input.checked && !(typed >= 1 && typed <= MONTHS_MAX);
-    kept.say(isWrong ? `Write a whole number of months, from 1 to ${MONTHS_MAX}.` : '');
+    kept.say(isWrong ? `Enter a whole number of months from 1 to ${MONTHS_MAX}.` : '');
     isWrong && kept.input.focus();
     return isWrong ? null : {retentionMonths: on.input.checked ? typed : 0};
   };
   const hint = !months && notice('info', h('p', {id: 'no-retention'}, NONE_SET));
   const saved = now => hint && (hint.hidden = now > 0);
   return Object.assign(h('fieldset', {}, h('legend', {}, 'How long personal data is kept'), hint, on, kept,
-    h('p', {class: 'hint'}, 'About once a day, older orders lose their names, addresses, phones, notes and messages. ',
-      'Guests who have not been back lose their e-mail addresses and notifications. This cannot be undone.'),
-    h('p', {class: 'hint'}, 'Amounts, dishes and VAT stay, so takings and receipts still add up. Accounts, saved addresses, reviews and direct messages stay too. ',
-      'Customers read your choice on the page ', h('a', {href: '/privacy'}, 'Privacy'), '.')), {read, saved});
+    h('p', {class: 'hint'}, 'About once a day, names, addresses, phone numbers, notes and messages are erased from older orders. ',
+      'The email addresses and notification settings of inactive guests are also erased. This cannot be undone.'),
+    h('p', {class: 'hint'}, 'Amounts, dishes and VAT are kept, so takings and receipts still add up. Accounts, saved addresses, reviews and direct messages are also kept. ',
+      'Customers can see the retention period under ', h('a', {href: '/privacy'}, 'Privacy'), '.')), {read, saved});
 }
 
 /** Asks first if these months erase what is kept now. Another operator may have changed that since the form was drawn. */
@@ -51,7 +51,7 @@ export async function mayRetain(months) {
   first.setUTCMonth(first.getUTCMonth() - months + 1, 0);
   first.setUTCDate(Math.min(day, first.getUTCDate()));
   return confirmed(`Erase personal data after ${plural(months, 'month')}?`,
-    `So far it was kept ${before ? `for ${plural(before, 'month')}` : 'until somebody asked'}. All orders from before ${DATE.format(first)} `
-    + 'will lose their names, addresses, phones, notes and messages. That can begin at once. It cannot be undone.',
+    `It is currently kept ${before ? `for ${plural(before, 'month')}` : 'until someone asks to erase it'}. All orders from before ${DATE.format(first)} `
+    + 'will lose their names, addresses, phone numbers, notes and messages. This may start immediately and cannot be undone.',
     'Yes, erase old data', 'No, keep it', {noFirst: true});
 }

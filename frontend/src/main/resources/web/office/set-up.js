@@ -1,4 +1,5 @@
-// From an empty cluster to the first order. Nothing notes how far it came: the next step follows from what is there.
+// The set-up wizard, from an empty cluster to the first order. Progress is not stored: the next step is worked out from the
+// existing data.
 
 import {hoursLine} from '../restaurants/hours-line.js';
 import {driversField} from '../restaurants/kitchen-drivers.js';
@@ -18,13 +19,13 @@ import {businessChoice, lookupsChoice, siteChoice} from './settings.js';
 
 /** The steps of one restaurant, each with what it is for. */
 const STEPS = new Map([
-  [business, 'say what you run'], [restaurant, 'enter your restaurant'], [hours, 'say when you open'], [dishes, 'add a dish'], [firstOrder, 'try a first order'],
+  [business, 'choose your business type'], [restaurant, 'add your restaurant'], [hours, 'set your opening hours'], [dishes, 'add a dish'], [firstOrder, 'place a first order'],
 ]);
 
 const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}`;
 const onward = () => go(address('set-up'));
-const goOn = () => h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Go on with the set-up');
-const stepLine = step => h('p', {class: 'soft'}, `Step ${[...STEPS.keys()].indexOf(step) + 1} of ${STEPS.size}. You can stop here, and go on later from the office.`);
+const goOn = () => h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Continue set-up');
+const stepLine = step => h('p', {class: 'soft'}, `Step ${[...STEPS.keys()].indexOf(step) + 1} of ${STEPS.size}. You can stop here and continue later from the office.`);
 
 /** What is there: {settings, known, id, step, isDone}. `known` are the first restaurants of a cluster without the demo. */
 async function progress(signal) {
@@ -46,8 +47,8 @@ async function progress(signal) {
 /** A notice that leads back into the set-up; null once it is done. */
 export async function unfinished(leaving) {
   const {settings, step, isDone} = await progress(leaving);
-  const next = settings.business === 'MARKETPLACE' ? 'enter your restaurant, or invite an owner' : STEPS.get(step);
-  return isDone ? null : notice('warn', h('p', {}, `The set-up is not finished. Next: ${next}.`), h('p', {}, goOn()));
+  const next = settings.business === 'MARKETPLACE' ? 'add your restaurant, or invite an owner' : STEPS.get(step);
+  return isDone ? null : notice('warn', h('p', {}, `Set-up is not finished. Next: ${next}.`), h('p', {}, goOn()));
 }
 
 export async function setUpView({argument, leaving}) {
@@ -67,9 +68,9 @@ function business({settings}) {
   // A marketplace is also what a cluster is before anybody has chosen.
   const choices = [businessChoice(settings.business === 'MARKETPLACE' ? null : settings.business), site, lookupsChoice(settings.postcodeLookups)];
   return [h('h1', {}, 'Your business'),
-    settings.demo && notice('warn', h('p', {}, 'This is the demo: customers also see invented restaurants. For real business, start with ', h('code', {}, '--no-demo'), '.')),
+    settings.demo && notice('warn', h('p', {}, 'This is the demo: customers also see fictional restaurants. To go live, start with ', h('code', {}, '--no-demo'), '.')),
     saving({
-      id: 'business', label: 'Go on', fields: () => site.fields, read: () => Object.assign({}, ...choices.map(each => each.read())),
+      id: 'business', label: 'Continue', fields: () => site.fields, read: () => Object.assign({}, ...choices.map(each => each.read())),
       save: async (wanted, key) => {
         await put('/v1/settings', wanted, {key});
         go(address('set-up', wanted.business === 'MARKETPLACE' ? 'owners' : ''));
@@ -79,9 +80,9 @@ function business({settings}) {
 
 const owners = () => [
   h('h1', {}, 'Your first restaurant'), ownerInvitation(),
-  h('p', {}, 'Customers can order as soon as its owner has entered hours and dishes. Couriers sign up at ', h('a', {href: '/courier'}, '/courier'),
-    ', and wait until you approve them. There is no service fee unless the ', h('a', {href: address('settings')}, 'settings'), ' have one.'),
-  h('p', {}, h('a', {class: 'button', href: '#/'}, 'To the office')),
+  h('p', {}, 'Customers can order as soon as the owner has added opening hours and dishes. Couriers sign up at ', h('a', {href: '/courier'}, '/courier'),
+    ', and wait until you approve them. There is no service fee unless you add one in the ', h('a', {href: address('settings')}, 'settings'), '.'),
+  h('p', {}, h('a', {class: 'button', href: '#/'}, 'Go to the office')),
 ];
 
 function restaurant({known}) {
@@ -92,7 +93,7 @@ function restaurant({known}) {
   };
   return [h('h1', {}, 'Your restaurant'),
     // The last try may have ended between opening the restaurant and owning it.
-    known.map(({id, name}) => notice('info', h('p', {}, `${typed(name)} is here already, and has no owner.`), action('It is mine', 'own', said, () => own(id)))),
+    known.map(({id, name}) => notice('info', h('p', {}, `${typed(name)} is already listed and has no owner.`), action('This is my restaurant', 'own', said, () => own(id)))),
     said, openingForm(own), h('p', {}, h('a', {href: address('set-up', 'business')}, 'Back'))];
 }
 
@@ -103,11 +104,11 @@ async function hours({id}, signal) {
   const line = hoursLine();
   line.input.required = true;
   const drivers = driversField('OWN');
-  const fee = field('Delivery fee in pounds', {id: 'fee', ...pounds()}, '0 for free delivery.');
-  const minimum = field('Minimum order in pounds', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
+  const fee = field('Delivery fee (£)', {id: 'fee', ...pounds()}, '0 for free delivery.');
+  const minimum = field('Minimum order (£)', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
   const [first, ...others] = terms.bands;
   return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
-    id: 'hours', label: 'Go on', fields: () => ({'/hours': line, '/minimumOrderPence': minimum}),
+    id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum}),
     read: () => ways.read() && {...ways.read(), line: line.input.value, who: drivers.read(), feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)},
     save: async ({methods, line: week, who, feePence, minimumOrderPence}) => {
       if (methods.length > 0) {
@@ -126,24 +127,24 @@ async function hours({id}, signal) {
 
 function dishes({id}) {
   return [h('h1', {}, 'Your menu'), h('div', {class: 'panel editor'},
-    h('p', {}, 'One dish is enough to begin. If you have your menu as a spreadsheet, or from another service, read it in at once.'),
+    h('p', {}, 'One dish is enough to get started. If you have your menu as a spreadsheet, or from another service, you can import it all at once.'),
     h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
-      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')))];
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu')))];
 }
 
 /** It waits after saving, so that the owner can read what was left out. */
-export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Menu from a file'), stepLine(dishes), fileReading(id, goOn(), leaving)];
+export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Import menu'), stepLine(dishes), fileReading(id, goOn(), leaving)];
 
 async function firstOrder({id}, signal) {
   const [shown, {postcode}] = await Promise.all([get(pathOf(id), {signal}), get(`${pathOf(id)}/profile`, {signal})]);
   const inKitchen = (view, label) => h('a', {href: `/kitchen${address(view, id)}`, target: '_blank', id: `to-${view}`}, label);
   return [h('h1', {}, `${typed(shown.name)} is ready`),
     !shown.openNow && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
-    h('div', {class: 'panel editor'}, h('p', {}, 'Try a first order. Each link opens a new tab.'), h('ol', {},
-      h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It rings for every order.'),
+    h('div', {class: 'panel editor'}, h('p', {}, 'Place a first order. Each link opens a new tab.'), h('ol', {},
+      h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It sounds an alert for every order.'),
       h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '.'),
-      h('li', {}, 'In the kitchen, accept the order and cook it. Then hand it to a driver, or take it out yourself.')),
+      h('li', {}, 'In the kitchen, accept the order and cook it. Then assign a driver or deliver it yourself.')),
     h('p', {}, 'Then ', inKitchen('staff', 'invite your drivers and cooks'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.'),
-    h('p', {}, inKitchen('shop', 'Your shop'), ' has the link and the QR code to give to customers. Add your logo and a cover there.')),
-    h('p', {}, h('a', {class: 'button', href: '#/'}, 'To the office'))];
+    h('p', {}, inKitchen('shop', 'Your shop'), ' has the link and QR code to share with customers. Add your logo and a cover photo there.')),
+    h('p', {}, h('a', {class: 'button', href: '#/'}, 'Go to the office'))];
 }

@@ -1,4 +1,4 @@
-// How the cluster does business.
+// The operator's settings form: business type, public address, postcode look-ups, couriers, service fee and online payments.
 
 import {playgroundNotice} from '../payments/ways.js';
 import {saving, tick} from '../restaurants/kitchen-form.js';
@@ -9,7 +9,7 @@ import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {mayRetain, retentionChoice} from './retention.js';
 
-const BUSINESSES = [['ONE_RESTAURANT', 'One restaurant: my own'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its owner']];
+const BUSINESSES = [['ONE_RESTAURANT', 'A single restaurant'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its own owner']];
 const FEE_PERCENT_MAX = 25;
 const FEE_PENCE_MAX = 2_000;
 
@@ -22,7 +22,7 @@ export async function settingsView({leaving}) {
   return [
     h('h1', {}, 'Settings'),
     saving({
-      id: 'settings', label: 'Save the settings', fields: () => site.fields,
+      id: 'settings', label: 'Save settings', fields: () => site.fields,
       read() {
         const read = all.map(each => each.read());
         // Only what was changed here is sent, so that another operator's change stays.
@@ -37,10 +37,10 @@ export async function settingsView({leaving}) {
         saved = {...saved, ...changes, publicUrl};
         retention.saved(saved.retentionMonths);
         site.fields['/publicUrl'].input.value = publicUrl;
-        return 'Saved. Orders that were placed keep their prices.';
+        return 'Saved. Existing orders keep their prices.';
       },
     }, all),
-    h('p', {}, h('a', {href: address('set-up')}, 'Go through the set-up'), ' · ', h('a', {href: '/cluster'}, 'Watch the cluster')),
+    h('p', {}, h('a', {href: address('set-up')}, 'Open the set-up guide'), ' · ', h('a', {href: '/cluster'}, 'View cluster status')),
   ];
 }
 
@@ -49,7 +49,7 @@ const group = (legend, read, ...content) => Object.assign(h('fieldset', {}, h('l
 
 /** @param business null if nothing is chosen yet */
 export function businessChoice(business) {
-  const element = group('What do you run?', () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
+  const element = group('Business type', () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
     h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'business', value, required: true, checked: value === business}), label)));
   return element;
 }
@@ -57,40 +57,40 @@ export function businessChoice(business) {
 /** It also has `fields`, for the refusal of what was typed. */
 export function siteChoice(publicUrl = '') {
   const url = field('Public address', {id: 'public-url', inputmode: 'url', autocapitalize: 'none', spellcheck: 'false', value: publicUrl},
-    'Where customers reach this site, such as https://order.example.org. Links in e-mails, previews and QR codes begin with it. Leave it empty if you have none yet.');
+    'Where customers reach this site, such as https://order.example.org. Links in emails, previews and QR codes use this address. Leave blank if you do not have one yet.');
   return Object.assign(group('Your site', () => ({publicUrl: url.input.value.trim()}), url), {fields: {'/publicUrl': url}});
 }
 
 export function lookupsChoice(isOn) {
-  const on = tick('Look postcodes up at postcodes.io', {id: 'lookups', checked: isOn});
+  const on = tick('Look up postcodes with postcodes.io', {id: 'lookups', checked: isOn});
   return group('Postcodes', () => ({postcodeLookups: on.input.checked}), on,
-    h('p', {class: 'hint'}, 'On: the server sends postcodes that customers, restaurants and couriers type to postcodes.io, a free outside service. ',
+    h('p', {class: 'hint'}, 'On: the server sends postcodes that customers, restaurants and couriers enter to postcodes.io, a free third-party service. ',
       'It sends no names, streets or orders. Restaurants can then deliver by distance.'),
-    h('p', {class: 'hint'}, 'Off: no postcode is sent for this. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.'));
+    h('p', {class: 'hint'}, 'Off: no postcodes are sent for look-ups. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.'));
 }
 
 function couriersChoice(isOpen) {
-  const open = tick('Everybody who signs up can deliver at once', {id: 'open-to-couriers', checked: isOpen});
+  const open = tick('Let anyone who signs up deliver without approval', {id: 'open-to-couriers', checked: isOpen});
   return group('Couriers', () => ({openToCouriers: open.input.checked}), open,
-    h('p', {class: 'hint'}, 'Then a stranger can take a delivery, and read the customer’s name, address and phone. Without it, you approve each courier.'));
+    h('p', {class: 'hint'}, 'If this is on, anyone can claim a delivery and see the customer’s name, address and phone number. If it is off, you approve each courier.'));
 }
 
 function onlineChoice(isOn, isPlayground) {
   const on = tick('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
   return group('Online payments', () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
     h('p', {class: 'hint'}, !isPlayground && ['Start every replica manager with ', h('code', {}, '--stripe-key-file'), ' first. '],
-      'Each restaurant ticks “Card online” in its kitchen, under Payments. In a marketplace it also needs its Stripe account: enter that under Find.'));
+      'Each restaurant ticks “Card online” in its kitchen, under Payments. In a marketplace it also needs its Stripe account: enter that under Search.'));
 }
 
 function feeChoice(fee) {
   const charged = tick('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
-  const percent = field('Per cent of the dishes', {id: 'fee-percent', inputmode: 'numeric', required: true, value: String(fee.percent)},
+  const percent = field('Percentage of the subtotal', {id: 'fee-percent', inputmode: 'numeric', required: true, value: String(fee.percent)},
     `A whole number, up to ${FEE_PERCENT_MAX}.`);
-  const least = field('At least, in pounds', {id: 'fee-least', ...pounds(fee.minPence, {maxPence: FEE_PENCE_MAX})}, 'Write 0 for no minimum.');
-  const most = field('At most, in pounds', {id: 'fee-most', ...pounds(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})},
+  const least = field('Minimum fee (£)', {id: 'fee-least', ...pounds(fee.minPence, {maxPence: FEE_PENCE_MAX})}, 'Enter 0 for no minimum.');
+  const most = field('Maximum fee (£)', {id: 'fee-most', ...pounds(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})},
     `Every fee needs a maximum, up to ${money(FEE_PENCE_MAX)}.`);
   const amounts = h('div', {}, h('div', {class: 'pair'}, percent, least, most),
-    h('p', {class: 'hint'}, 'For a fixed fee, give the same amount twice. Customers see it before they order, and the takings show it as a line.'));
+    h('p', {class: 'hint'}, 'For a fixed fee, enter the same minimum and maximum. Customers see the fee before they order, and it has its own line in the takings.'));
   const turn = () => {
     amounts.hidden = !charged.input.checked;
     // Disabled as well, because hidden fields would block the form.
@@ -103,8 +103,8 @@ function feeChoice(fee) {
     }
     const whole = /^\s*(\d+)(?:[.,]0*)?\s*%?\s*$/.exec(percent.input.value)?.[1];
     const serviceFee = {percent: Number(whole), minPence: penceOf(least), maxPence: penceOf(most)};
-    percent.say(serviceFee.percent <= FEE_PERCENT_MAX ? '' : `Write a whole number from 0 to ${FEE_PERCENT_MAX}. Fractions of a per cent are not possible.`);
-    most.say(serviceFee.maxPence < serviceFee.minPence ? `This cannot be below the least, ${money(serviceFee.minPence)}.` : '');
+    percent.say(serviceFee.percent <= FEE_PERCENT_MAX ? '' : `Enter a whole number from 0 to ${FEE_PERCENT_MAX}. Decimals are not supported.`);
+    most.say(serviceFee.maxPence < serviceFee.minPence ? `This cannot be less than the minimum fee, ${money(serviceFee.minPence)}.` : '');
     const wrong = amounts.querySelector('[aria-invalid]');
     wrong?.focus();
     return wrong ? null : {serviceFee};

@@ -1,4 +1,5 @@
-// The lines of the basket, with what they suit and contain. Only a quote knows that of a dish together with its choices.
+// The basket's lines with their dietary and allergen information. That information comes from a quote, because it depends on
+// the chosen options.
 
 import {ask, get} from '../shared/api.js';
 import {askBy, facts} from '../shared/dish-facts.js';
@@ -69,5 +70,5 @@ export function lineList(basket, changed, withNotes = false) {
     h('span', {class: 'tune'}, amount(line, index, changed), withNotes && noteOf(line, index)))));
 }
 
-const noteOf = (line, index) => h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'Note, as in: no onions',
+const noteOf = (line, index) => h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'Add a note, e.g. no onions',
   'aria-label': `Note for ${dishName(line)}`, onchange: event => setNote(index, event.target.value.trim())});

@@ -56,7 +56,7 @@ export async function mayFill(restaurant) {
   const basket = basketNow();
   return !basket || basket.restaurantId === restaurant.id
     || confirmed('Start a new basket?',
-      `Your basket has dishes from ${basket.restaurantName}. They will be removed if you order from ${restaurant.name}.`, 'New basket', 'Keep it');
+      `Your basket has dishes from ${basket.restaurantName}. They will be removed if you order from ${restaurant.name}.`, 'New basket', 'Keep basket');
 }
 
 /** The heading of a dish, if another dish of the menu has the same name. */
@@ -139,6 +139,6 @@ export function amount(line, index, changed) {
     return h('button', {type: 'button', class: 'quiet', id, 'aria-label': `${label} ${dishName(line)}`,
       disabled: step > 0 && !areLeft(basketNow().restaurantId, line.itemId, step), onclick: () => to(line.quantity + step, id)}, sign);
   };
-  return h('span', {class: 'amount'}, button('−', -1, 'One less'),
-    h('span', {}, h('span', {class: 'unseen'}, 'Quantity '), line.quantity), button('+', 1, 'One more'));
+  return h('span', {class: 'amount'}, button('−', -1, 'Remove one'),
+    h('span', {}, h('span', {class: 'unseen'}, 'Quantity '), line.quantity), button('+', 1, 'Add one'));
 }

@@ -1,4 +1,4 @@
-// Orders as cards that are updated in place, because text that somebody is typing into a card must not get lost.
+// Order cards for kitchens and couriers. Cards are updated in place, so that text being typed into one is not lost.
 
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
@@ -95,7 +95,7 @@ export function commander(id, said, done = undefined) {
       if (!problem.isOpen) {
         open.delete(which);
       }
-      fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We do not know yet whether this was done. Press again; it cannot be done twice.' : problem.message)));
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We could not confirm that this went through. Try again: it will not be done twice.' : problem.message)));
       return false;
     }
   };
@@ -104,8 +104,8 @@ export function commander(id, said, done = undefined) {
 /** Asks first if the order is wanted much later, because cooking cannot be taken back. */
 export const startCooking = (order, command) => button('Start cooking', async () => {
   const isEarly = order.wantedAt && Date.parse(order.wantedAt) - Date.now() > EARLY_MILLIS;
-  if (!isEarly || await confirmed(`Cook ${order.number} already?`,
-    `It is for ${when(order.wantedAt)}. Once you start, the customer can no longer cancel.`, 'Cook it now', 'Not yet')) {
+  if (!isEarly || await confirmed(`Start cooking ${order.number} now?`,
+    `It is scheduled for ${when(order.wantedAt)}. Once you start, the customer can no longer cancel.`, 'Start now', 'Not yet')) {
     await command('prepare');
   }
 }, {class: 'main', 'data-do': 'prepare'});
@@ -132,7 +132,7 @@ export const linesLeft = order => order.lines.filter(line => line.quantity > 0);
 /** Names the other lines apart from those, so that nobody packs them. Null if there are none. */
 export function takenOff(order) {
   const gone = order.lines.filter(line => line.quantity === 0);
-  return gone.length > 0 ? `Taken off, do not pack: ${gone.map(withChoices).join(', ')}` : null;
+  return gone.length > 0 ? `Removed, do not pack: ${gone.map(withChoices).join(', ')}` : null;
 }
 
 /** The newest event with the order's status. */
@@ -146,7 +146,7 @@ export const isInHouse = order => order.handedOver === true || order.drivers ===
 
 export const contact = phone => phone && [' · ', call(phone)];
 
-export const doorNoteOf = ({doorNote}) => doorNote ? h('p', {class: 'typed door'}, h('strong', {}, 'At the door: ', h('bdi', {}, doorNote))) : null;
+export const doorNoteOf = ({doorNote}) => doorNote ? h('p', {class: 'typed door'}, h('strong', {}, 'Delivery instructions: ', h('bdi', {}, doorNote))) : null;
 
 /** What somebody needs who takes the order to the door. Some programs send one note for kitchen and door. */
 export function deliverTo(order) {
@@ -170,7 +170,7 @@ export function courierOf(order) {
   if (!order.courier) {
     return order.drivers === 'OWN' ? 'No driver yet' : 'No courier yet';
   }
-  return isInHouse(order) ? `${name ?? 'Your driver'} takes it` : `${name ?? 'A courier'} comes for it`;
+  return isInHouse(order) ? `${name ?? 'Your driver'} is delivering` : `${name ?? 'A courier'} is picking up`;
 }
 
 /** When the food is promised, as long as that is still to come. */
@@ -183,7 +183,7 @@ export const linesOf = order => [h('ul', {}, linesLeft(order).map(line => h('li'
 takenOff(order) && h('p', {}, h('strong', {}, takenOff(order)))];
 
 // A stream also waits when a busy server has refused it, so the words name no cause.
-const STATES = {connecting: 'Connecting …', live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
+const STATES = {connecting: 'Connecting…', live: 'Live: this page updates automatically.', waiting: 'Updates paused. Reconnecting…'};
 
 /** A line that shows whether the stream is connected. It is empty in any other state. */
 export function liveLine() {

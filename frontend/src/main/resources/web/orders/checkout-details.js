@@ -1,4 +1,4 @@
-// The form for name, address and notes. Its content is kept for a reload and the next order.
+// The checkout form for name, address and notes. Its contents are saved across reloads and for the next order.
 
 import {addressChoice} from '../contacts/addresses.js';
 import {get} from '../shared/api.js';
@@ -53,8 +53,8 @@ export function deliveryForm(service, moved, saved = null) {
   const line1 = text('Address', 'line1', {required: true, list: 'addresses', autocomplete: 'address-line1'});
   const line2 = text('Flat (optional)', 'line2', {autocomplete: 'address-line2'});
   const phone = text('Phone (optional)', 'phone', {type: 'tel', autocomplete: 'tel'});
-  const note = noteField('note', 'Note for the kitchen (optional)', 'Allergies, or how you like it');
-  const doorNote = noteField('doorNote', 'Note for the door (optional)', 'Gate code, or which bell to ring');
+  const note = noteField('note', 'Note for the kitchen (optional)', 'Allergies or special requests');
+  const doorNote = noteField('doorNote', 'Delivery instructions (optional)', 'Gate code, or which bell to ring');
   // The sources of the suggestions require this credit.
   const credit = h('p', {class: 'soft small'});
   const legend = h('legend');
@@ -80,7 +80,7 @@ export function deliveryForm(service, moved, saved = null) {
     },
     service: kind => {
       isDelivery = kind === 'DELIVERY';
-      legend.textContent = isDelivery ? 'Where to' : 'Who collects it';
+      legend.textContent = isDelivery ? 'Delivery details' : 'Collection details';
       [...where, credit, doorNote, choice].filter(Boolean).forEach(each => (each.hidden = !isDelivery));
       // Disabled, because required fields would block the form even while hidden.
       where.forEach(each => (each.input.disabled = !isDelivery));

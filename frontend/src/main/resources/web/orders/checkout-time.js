@@ -1,4 +1,4 @@
-// When the customer wants the food: as soon as possible, or at a time for which the restaurant takes orders.
+// The checkout's time picker: as soon as possible, or one of the restaurant's available time slots.
 
 import {get, withQuery} from '../shared/api.js';
 import {h, select} from '../shared/dom.js';
@@ -55,11 +55,11 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     }
     const keep = day.input.value === dayOfWanted ? wanted : isToday ? null : slots?.[0]?.at ?? null;
     dayOfWanted = day.input.value;
-    const none = lacksPostcode ? 'Postcode first' : !slots ? 'Not known' : slots.length ? 'Choose a time' : 'No times';
+    const none = lacksPostcode ? 'Enter postcode' : !slots ? 'Unavailable' : slots.length ? 'Choose a time' : 'No times';
     time.input.replaceChildren(...options(slots, mayBeNow, keep, none));
     time.input.required = !mayBeNow;
     why.hidden = Boolean(lacksPostcode || mayBeNow || keep || slots?.length);
-    why.textContent = why.hidden ? '' : slots ? 'No orders are taken for this day. Choose another day.' : 'The times did not load. Choose the day again.';
+    why.textContent = why.hidden ? '' : slots ? 'No times are available on this day. Choose another day.' : 'We could not load the times. Choose the day again.';
     time.input.setCustomValidity(why.textContent);
     order.shown();
     if (keep !== wanted) {
@@ -88,13 +88,13 @@ async function markClosedDays(days, restaurantId) {
 function options(slots, mayBeNow, wanted, none) {
   const option = (value, text, disabled = false) => h('option', {value, disabled, selected: value === (wanted ?? '')}, text);
   return [
-    mayBeNow ? option('', 'Soonest') : !wanted && option('', none, true),
-    wanted && !slots?.some(slot => slot.at === wanted) && option(wanted, slots ? `${when(wanted)}: no longer free` : clock(wanted), Boolean(slots)),
+    mayBeNow ? option('', 'ASAP') : !wanted && option('', none, true),
+    wanted && !slots?.some(slot => slot.at === wanted) && option(wanted, slots ? `${when(wanted)}: no longer available` : clock(wanted), Boolean(slots)),
     ...(slots ?? []).map(slot => option(slot.at, clock(slot.at) + left(slot))),
   ].filter(Boolean);
 }
 
-const left = slot => slot.ordersLeft > 0 && slot.ordersLeft < 3 ? ` (${plural(slot.ordersLeft, 'place')} left)` : '';
+const left = slot => slot.ordersLeft > 0 && slot.ordersLeft < 3 ? ` (${plural(slot.ordersLeft, 'slot')} left)` : '';
 
 /** The times of a day for which the restaurant takes orders; null if they are not known. */
 export async function slotsOf(restaurantId, date, postcode, leaving) {

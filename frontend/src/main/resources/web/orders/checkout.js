@@ -26,7 +26,7 @@ export async function checkoutView({leaving, again}) {
   }
   const [unpaid, addresses] = await Promise.all([unpaidNotice(leaving), savedAddresses(leaving)]);
   if (!basketNow()) {
-    return [h('h1', {}, 'Basket'), unpaid, empty('basket', 'It is empty', 'The dishes that you choose appear here.',
+    return [h('h1', {}, 'Basket'), unpaid, empty('basket', 'Your basket is empty', 'Dishes you add will appear here.',
       h('a', {href: '#/', class: 'button main'}, 'Find something to eat'))];
   }
   placing();
@@ -40,10 +40,10 @@ async function unpaidNotice(signal) {
   // Without an answer, the list of orders still has it.
   const order = id && await get(`/v1/orders/${encodeURIComponent(id)}`, {signal, patience: 0}).catch(() => null);
   if (order && followUnpaid(order)) {
-    return notice('info', h('p', {}, 'Your last order ended unpaid, so its dishes are back in the basket.'));
+    return notice('info', h('p', {}, 'Your last order was not paid for, so its items are back in your basket.'));
   }
   return order?.status === 'AWAITING_PAYMENT'
-    && notice('warn', h('p', {}, `Your order ${order.number} is not paid yet. `, h('a', {href: address('order', id), id: 'to-unpaid'}, 'Pay or cancel it')));
+    && notice('warn', h('p', {}, `Your order ${order.number} has not been paid for yet. `, h('a', {href: address('order', id), id: 'to-unpaid'}, 'Pay or cancel')));
 }
 
 class Checkout {
@@ -95,14 +95,14 @@ class Checkout {
         onchange: () => this.choose({service: value})}), text);
     return [
       h('h1', {}, `Checkout: ${basketNow().restaurantName}`),
-      basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergens are invented.')),
-      basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and the notes.')),
-      this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not in the basket: ${this.missing.join(', ')}.`)),
+      basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergen information is not real.')),
+      basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and notes.')),
+      this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not added to your basket: ${this.missing.join(', ')}.`)),
       basketNow().before?.repriced.length > 0 && notice('warn', h('p', {id: 'repriced'}, basketNow().before.repriced.join(' '))),
       h('form', {class: 'checkout', onsubmit: submitted(() => this.place())},
         h('div', {},
           h('section', {class: 'panel'}, this.lines),
-          h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
+          h('fieldset', {class: 'panel how'}, h('legend', {}, 'Order type'), service('DELIVERY', 'Delivery'), service('COLLECTION', 'Collection'), this.time.element),
           this.details.element, this.email),
         h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'}, this.whyNot,
           h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
@@ -135,8 +135,8 @@ class Checkout {
   }
 
   extras() {
-    const voucher = field('Voucher', {value: this.choice.voucher, autocomplete: 'off', id: 'voucher'});
-    const tip = field('Tip in pounds', {id: 'tip', ...pounds(this.choice.tipPence || undefined, {maxPence: TIP_PENCE_MAX}), required: false});
+    const voucher = field('Voucher code', {value: this.choice.voucher, autocomplete: 'off', id: 'voucher'});
+    const tip = field('Tip (£)', {id: 'tip', ...pounds(this.choice.tipPence || undefined, {maxPence: TIP_PENCE_MAX}), required: false});
     voucher.input.addEventListener('change', () => this.choose({voucher: voucher.input.value.trim()}));
     tip.input.addEventListener('change', () => {
       tip.say(tip.input.validationMessage);
@@ -187,7 +187,7 @@ class Checkout {
 
   async refresh() {
     const turn = ++this.turn;
-    const late = setTimeout(() => turn === this.turn && !this.quote && fill(this.price, progress('Getting the price …')), 1_000);
+    const late = setTimeout(() => turn === this.turn && !this.quote && fill(this.price, progress('Calculating your total…')), 1_000);
     try {
       const quote = await ask('/v1/quotes', this.request(), {signal: this.leaving});
       if (turn === this.turn) {
@@ -221,7 +221,7 @@ class Checkout {
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
-        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, capital(named(issue, this.choice.voucher))))),
+        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to see the total including delivery.') : notice('bad', h('p', {}, capital(named(issue, this.choice.voucher))))),
       isPriced && sums(quote));
     if (isPriced) {
       this.way.offer(quote.paymentMethods ?? [], this.choice.service);
@@ -256,7 +256,7 @@ class Checkout {
       return;
     }
     this.placeButton.setAttribute('aria-busy', 'true');
-    this.placeButton.textContent = 'Placing …';
+    this.placeButton.textContent = 'Placing order…';
     fill(this.said);
     try {
       const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence: this.quote.totalPence};
@@ -306,12 +306,12 @@ export function named({code, pointer, detail}, voucher) {
   const line = part === 'lines' && basketNow()?.lines[index];
   const subject = line ? dishName(line) : {voucher: voucher ? `Voucher ${typed(voucher)}` : 'Voucher', postcode: 'Postcode'}[part];
   // That detail has the name already, but not the heading that tells two dishes of one name apart.
-  return subject ? `${subject}: ${code === 'ITEM_OUT_OF_STOCK' ? 'it is sold out' : detail}` : detail;
+  return subject ? `${subject}: ${code === 'ITEM_OUT_OF_STOCK' ? 'sold out' : detail}` : detail;
 }
 
 function notYetKnown(problem) {
   return notice('warn',
-    h('p', {}, h('strong', {}, 'We do not know yet whether your order was placed.'), ' We keep trying. It cannot be placed twice.'),
+    h('p', {}, h('strong', {}, 'We are still confirming your order.'), ' We will keep trying, and it will not be placed twice.'),
     h('p', {class: 'soft small'}, problem.message));
 }
 
@@ -319,7 +319,7 @@ function refusal(problem) {
   return notice('bad',
     h('p', {}, problem.message),
     (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue, read('checkout', {}).voucher))),
-    problem.wasOpen && h('p', {}, 'An earlier try got no answer. ', h('a', {href: address('orders')}, 'Check your orders'), ' before you order again.'));
+    problem.wasOpen && h('p', {}, 'An earlier attempt may have gone through. ', h('a', {href: address('orders')}, 'Check your orders'), ' before you order again.'));
 }
 
 /** The dishes whose prices have changed since they were put into the basket. */
@@ -328,30 +328,30 @@ function priceChanges(quote) {
   return quote.lines.flatMap((line, index) => {
     const mine = lines[index];
     return mine?.itemId === line.itemId && mine.unitPence !== line.unitPricePence
-      ? [`${dishName(line)} is ${money(line.unitPricePence)} now (was ${money(mine.unitPence)}).`] : [];
+      ? [`${dishName(line)} is now ${money(line.unitPricePence)} (was ${money(mine.unitPence)}).`] : [];
   });
 }
 
 /** For an order that is placed again. */
 function feeChange({deliveryFeePence}) {
   const was = basketNow()?.before?.deliveryFeePence ?? deliveryFeePence;
-  return was !== deliveryFeePence && notice('warn', h('p', {}, `Delivery is ${money(deliveryFeePence)} now (last time ${money(was)}).`));
+  return was !== deliveryFeePence && notice('warn', h('p', {}, `Delivery is now ${money(deliveryFeePence)} (last time ${money(was)}).`));
 }
 
 /** The parts of the price, for a quote or an order. */
 export function sums(priced) {
   const row = (label, pence, sign = '') => [h('dt', {}, label), h('dd', {}, sign + money(pence))];
   return h('dl', {class: 'sums'},
-    row('Dishes', priced.subtotalPence),
+    row('Subtotal', priced.subtotalPence),
     priced.discountPence > 0 && row('Voucher', priced.discountPence, '−'),
-    row('Delivery', priced.deliveryFeePence), priced.serviceFeePence > 0 && row('Service', priced.serviceFeePence),
+    row('Delivery', priced.deliveryFeePence), priced.serviceFeePence > 0 && row('Service fee', priced.serviceFeePence),
     priced.tipPence > 0 && row('Tip', priced.tipPence),
     h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)));
 }
 
 /** The view for an order that was sent but not answered. */
 function openOrder(leaving, again) {
-  const said = h('div', {'aria-live': 'assertive', id: 'said'}, notYetKnown({message: 'It was sent, but there was no answer.'}));
+  const said = h('div', {'aria-live': 'assertive', id: 'said'}, notYetKnown({message: 'It was sent, but we have not had a response.'}));
   const stop = button('Stop trying', () => {
     giveUp();
     go(address('orders'));
@@ -360,12 +360,12 @@ function openOrder(leaving, again) {
     showPlaced,
     problem => {
       if (!leaving.aborted) {
-        fill(said, refusal(problem), h('p', {}, button('Back to the checkout', again)));
+        fill(said, refusal(problem), h('p', {}, button('Back to checkout', again)));
         stop.remove();
       }
     });
   return [
-    h('h1', {}, 'Your order is pending'), progress('Checking whether it was placed …'), said,
+    h('h1', {}, 'Your order is pending'), progress('Checking whether your order went through…'), said,
     h('p', {class: 'actions'}, stop),
     h('p', {class: 'soft small'}, 'If you stop, the order may still have been placed. Check your orders.'),
   ];

@@ -1,4 +1,4 @@
-// Takes dishes off an order, and lets an operator correct one that is completed.
+// The forms that remove items from an order, and that let an operator correct a completed order.
 
 import {givenBack, isPaidOnline} from '../payments/due.js';
 import {button, field, h, submitted} from '../shared/dom.js';
@@ -14,7 +14,7 @@ export function shortening(order, command) {
   const isDone = order.status === 'COMPLETED';
   const left = order.lines.map((line, index) => field(withChoices(line),
     {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
-  const why = field('What should the customer know?', {id: `short-${order.id}-why`, required: true});
+  const why = field('Message to the customer', {id: `short-${order.id}-why`, required: true});
   const changed = () => order.lines.flatMap(({quantity}, line) =>
     Number(left[line].input.value) < quantity ? [{line, quantity: Number(left[line].input.value)}] : []);
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => {
@@ -23,9 +23,9 @@ export function shortening(order, command) {
     } else {
       left[0].input.focus();
     }
-  })}, h('p', {}, isDone ? `How many of each did the customer get? ${whoGivesBack(order)}` : 'How many of each are left? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
-  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Take off'), button('Back', () => turn(false), {class: 'quiet'})));
-  const open = button(isDone ? 'Take dishes off' : 'Something ran out', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
+  })}, h('p', {}, isDone ? `How many of each did the customer get? ${whoGivesBack(order)}` : 'How many of each can you still make? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
+  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Remove items'), button('Back', () => turn(false), {class: 'quiet'})));
+  const open = button(isDone ? 'Remove missing items' : 'Item unavailable', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
   const turn = isOpen => {
     form.hidden = !isOpen;
     open.setAttribute('aria-expanded', String(isOpen));
@@ -35,14 +35,14 @@ export function shortening(order, command) {
 }
 
 const whoGivesBack = order => [
-  isPaidOnline(order) ? 'What was paid too much goes back to the card by itself.' : 'This moves no money: the restaurant gives back what was paid too much.',
-  givenBack(order) > 0 && `Earlier refunds count: ${money(givenBack(order))} does not go back a second time.`,
+  isPaidOnline(order) ? 'The overpayment is refunded to the card automatically.' : 'No automatic refund is made: the restaurant must refund the overpayment itself.',
+  givenBack(order) > 0 && `${money(givenBack(order))} has already been refunded and will not be refunded again.`,
 ].filter(Boolean).join(' ');
 
 /** What an operator can do with a completed order. */
 export function corrections(order, command) {
   const short = shortening(order, command);
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why? The customer reads this.', reason => command('cancel', {reason}));
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason (shown to the customer)', reason => command('cancel', {reason}));
   cancel.form.prepend(h('p', {}, whoGivesBack(order)));
   return [h('p', {class: 'actions'}, short.open, cancel.open), short.form, cancel.form];
 }

@@ -1,4 +1,4 @@
-// One order, followed live, with its commands and messages.
+// The customer's order tracking page: live status, actions and messages.
 
 import {customerPush} from '../contacts/push.js';
 import {mailTrouble} from '../contacts/email.js';
@@ -23,7 +23,7 @@ import {followUnpaid} from './unpaid-basket.js';
 /** These say who delivers, and their words name who has done it. */
 const OF_DRIVERS = ['HANDED_OVER', 'TAKEN_BACK'];
 // Also after a refusal, when the connection is fine.
-const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
+const LIVE = {live: 'Live: this page updates automatically.', waiting: 'Updates paused. Reconnecting…'};
 
 export async function orderView({argument: id, query, leaving, again}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
@@ -47,7 +47,7 @@ export async function orderView({argument: id, query, leaving, again}) {
   const push = customerPush();
   const review = h('div');
   const talk = h('div', {}, customerTalk(path, leaving));
-  const what = h('aside', {class: 'panel', 'aria-label': 'What was ordered'});
+  const what = h('aside', {class: 'panel', 'aria-label': 'Order summary'});
   let shown = '';
   let lines = '';
   const show = now => {
@@ -59,7 +59,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     status.dataset.mood = isOver(now.status) && now.status !== 'COMPLETED' ? 'bad' : '';
     awaiting.show(now);
     if (followUnpaid(now)) {
-      fill(basket, notice('info', h('p', {}, 'The dishes are back in your basket. ', h('a', {href: address('checkout'), id: 'to-basket'}, 'Go to the checkout'))));
+      fill(basket, notice('info', h('p', {}, 'The items are back in your basket. ', h('a', {href: address('checkout'), id: 'to-basket'}, 'Go to checkout'))));
     }
     push.hidden = now.status === 'AWAITING_PAYMENT' || isOver(now.status);
     talk.hidden = now.status === 'AWAITING_PAYMENT' || endedUnpaid(now);
@@ -114,8 +114,8 @@ export async function orderView({argument: id, query, leaving, again}) {
 /** Stripe sends people back here whether or not they have paid. */
 const placedElsewhere = () => [
   h('h1', {}, 'This order was placed elsewhere'),
-  notice('info', h('p', {}, 'This browser does not know the order, so it cannot tell whether it is paid. ',
-    'To see how it stands, go back to where you placed it: the terminal, the app or the other browser.'))];
+  notice('info', h('p', {}, 'We cannot show this order or its payment status in this browser. ',
+    'To check on it, go back to where you placed it: the terminal, the app or the other browser.'))];
 
 /** Money that has moved online can still go back after the order is over. */
 const mayChange = order => !isOver(order.status) || !order.settled || ['HELD', 'RELEASING', 'TAKEN'].includes(order.payment?.online);
@@ -124,17 +124,17 @@ function progressOf(order) {
   return [
     !isOver(order.status) && expected(order),
     stepsOf(order.service, order.status, order.events.map(event => event.status)),
-    !isOver(order.status) && order.handedOver && h('p', {id: 'own-driver'}, 'The restaurant brings it to you itself.'),
+    !isOver(order.status) && order.handedOver && h('p', {id: 'own-driver'}, 'The restaurant is delivering your order.'),
   ];
 }
 
 function expected({status, arrival, readyAt, service}) {
   const isCooked = status === 'READY' || status === 'OUT_FOR_DELIVERY';
   if (isCooked && service === 'COLLECTION') {
-    return h('p', {class: 'expected'}, 'You can collect it now.');
+    return h('p', {class: 'expected'}, 'Your order is ready to collect.');
   }
   if (arrival?.travelUnknown && status === 'OUT_FOR_DELIVERY') {
-    return h('p', {id: 'arrival', class: 'expected'}, 'It has left the restaurant.');
+    return h('p', {id: 'arrival', class: 'expected'}, 'Your order has left the restaurant.');
   }
   if (arrival) {
     const what = arrival.travelUnknown ? 'Leaves the restaurant '
@@ -157,9 +157,9 @@ function trouble(order) {
   // Dishes that were taken off stay off, so that notice stays too. A delay is over with the next step.
   const shortened = lastOf(order.events.filter(event => event.status === 'SHORTENED'));
   return [
-    shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, `The ${shortened.by} has taken dishes off your order`, shortened.reason ? `: ${shortened.reason}` : '.'),
+    shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, `The ${shortened.by} has removed items from your order`, shortened.reason ? `: ${shortened.reason}` : '.'),
       mayCancel(order) && h('p', {}, 'You can still cancel it.')),
-    last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed', id: 'delayed'}, 'Sorry, it will take longer', last.reason ? `: ${last.reason}` : '.'), newTime(order)),
+    last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed', id: 'delayed'}, 'Sorry, your order is running late', last.reason ? `: ${last.reason}` : '.'), newTime(order)),
   ];
 }
 
@@ -179,7 +179,7 @@ function commands(path, order, actions, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
   const key = newKey();
   const cancel = button('Cancel order', async () => {
-    if (!(await confirmed('Cancel this order?', 'The restaurant will not cook it.', 'Cancel order', 'Keep it'))) {
+    if (!(await confirmed('Cancel this order?', 'The restaurant will not prepare it.', 'Cancel order', 'Keep order'))) {
       return;
     }
     try {
@@ -192,7 +192,7 @@ function commands(path, order, actions, leaving) {
   return [
     h('p', {class: 'actions'},
       mayCancel(order) && cancel,
-      order.status !== 'AWAITING_PAYMENT' && button('Order the same again', () => reorder(order.id, said, leaving), {class: isOver(order.status) ? 'main' : 'quiet', id: 'reorder'})),
+      order.status !== 'AWAITING_PAYMENT' && button('Order again', () => reorder(order.id, said, leaving), {class: isOver(order.status) ? 'main' : 'quiet', id: 'reorder'})),
     said,
   ];
 }
@@ -204,7 +204,7 @@ const mayCancel = ({status, events}) =>
 function receipt(order, phone) {
   const to = order.deliverTo;
   return [
-    h('h2', {}, 'What was ordered'),
+    h('h2', {}, 'Order summary'),
     h('ul', {class: 'plain'}, order.lines.map(line => h('li', {class: 'line'},
       h('span', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
         line.ordered > line.quantity && h('strong', {class: 'small'}, ` (you ordered ${line.ordered})`), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
@@ -213,7 +213,7 @@ function receipt(order, phone) {
     sums(order),
     order.erased ? h('p', {class: 'small'}, ERASED) : to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),
     order.note && h('p', {class: 'small typed'}, order.doorNote === undefined ? 'Note: ' : 'For the kitchen: ', h('bdi', {}, order.note)),
-    order.doorNote ? h('p', {class: 'small typed'}, 'For the door: ', h('bdi', {}, order.doorNote)) : null,
+    order.doorNote ? h('p', {class: 'small typed'}, 'Delivery instructions: ', h('bdi', {}, order.doorNote)) : null,
     h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt)), ' · ', h('code', {id: 'order-id'}, order.id)),
   ];
 }

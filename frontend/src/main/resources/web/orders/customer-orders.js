@@ -1,4 +1,4 @@
-// The customer's orders, and ordering the same again.
+// The customer's order history, and reordering from it.
 
 import {receiptLink} from '../payments/refunds.js';
 import {standingInBrief} from '../payments/standing.js';
@@ -19,11 +19,11 @@ export async function ordersView({query, leaving}) {
   const page = await get(withQuery('/v1/orders', {limit: PAGE, cursor}));
   return [
     h('h1', {}, 'Your orders'),
-    isOpenOrder() && notice('warn', h('p', {}, 'You sent another order, and we do not know yet whether it was placed. ',
-      h('a', {href: address('checkout')}, 'Check it'))),
-    !account() && notice('info', h('p', {}, 'You are a guest in this browser. ',
+    isOpenOrder() && notice('warn', h('p', {}, 'We are still confirming another order that you sent. ',
+      h('a', {href: address('checkout')}, 'Check its status'))),
+    !account() && notice('info', h('p', {}, 'You are ordering as a guest. ',
       h('a', {href: address('account')}, 'Sign up'), ' to see your orders on other devices too.')),
-    page.items.length === 0 && empty('receipt', 'None yet', 'Your orders appear here.', h('a', {href: '#/', class: 'button main'}, 'Find something to eat')),
+    page.items.length === 0 && empty('receipt', 'No orders yet', 'Your orders will appear here.', h('a', {href: '#/', class: 'button main'}, 'Find something to eat')),
     h('ul', {class: 'plain', id: 'orders'}, page.items.map(order => card(order, leaving))),
     h('p', {class: 'more'},
       cursor && h('a', {class: 'button quiet', href: address('orders')}, 'Newest'),
@@ -80,7 +80,7 @@ export async function reorder(orderId, said, leaving) {
 function repriced(order, lines) {
   const earlier = order.lines.filter(old => lines.some(line => line.itemId === old.itemId));
   return lines.flatMap((line, index) => line.unitPence === earlier[index].unitPricePence ? []
-    : [`${dishName(line)} is ${money(line.unitPence)} now (last time ${money(earlier[index].unitPricePence)}).`]);
+    : [`${dishName(line)} is now ${money(line.unitPence)} (last time ${money(earlier[index].unitPricePence)}).`]);
 }
 
 function lineOf({itemId, quantity, choices, note}, dish, menu) {

@@ -1,4 +1,4 @@
-// Accepts several orders at once, and by itself if the restaurant wants that.
+// Accepts several new orders with one tap, and accepts them automatically if auto-accept is on.
 
 import {newKey, post} from '../shared/api.js';
 import {button, field, h, select} from '../shared/dom.js';
@@ -32,19 +32,19 @@ export function acceptBar(tickets) {
   const harmless = () => tickets().filter(each => !each.mentionsAllergy());
   const chosen = () => (ticked().length ? ticked() : harmless());
   const accept = button('', () => Promise.all(chosen().map(each => each.accept())), {id: 'accept-all'});
-  const most = field('orders at once', {type: 'number', id: 'most', min: 1, max: MOST_MAX, value: String(settings().most)});
+  const most = field('orders in progress', {type: 'number', id: 'most', min: 1, max: MOST_MAX, value: String(settings().most)});
   most.input.addEventListener('change', () => change({most: Math.min(Math.max(Number(most.input.value) || 1, 1), MOST_MAX)}));
   const auto = h('label', {class: 'choice'}, h('input', {type: 'checkbox', id: 'auto', checked: settings().isAuto,
     onchange: event => {
       change({isAuto: event.target.checked});
       acceptWaiting();
-    }}), 'Accept by itself, up to');
+    }}), 'Auto-accept up to');
   return {
     element: h('div', {class: 'accepting'}, ready, accept, h('span', {class: 'auto'}, auto, most)),
     count() {
       const all = tickets().length;
       const rest = harmless().length;
-      const text = ticked().length ? `Accept ${ticked().length} chosen` : rest < all ? `Accept ${rest} without allergy notes` : `Accept all ${all}`;
+      const text = ticked().length ? `Accept ${ticked().length} selected` : rest < all ? `Accept ${rest} without allergy notes` : `Accept all ${all}`;
       accept.hidden = rest < 2 && !ticked().length;
       if (accept.textContent !== text) {
         accept.textContent = text;

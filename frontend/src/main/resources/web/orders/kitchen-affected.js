@@ -1,4 +1,5 @@
-// After a change of hours, pause, listing or profile: the orders that would not be taken now, for the owner to keep or reject.
+// Lists the open orders that conflict with a change to the hours, pause, listing or profile, so that the owner can keep or
+// reject each one.
 
 import {get} from '../shared/api.js';
 import {button, h, notice} from '../shared/dom.js';
@@ -9,7 +10,7 @@ import {openOrder} from './kitchen-order.js';
 /** @param answer the answer to the change. Returns null if it names no order. */
 export function affected({affectedOrders: orders = []}) {
   return orders.length === 0 ? null : notice('warn',
-    h('p', {}, h('strong', {}, `This affects ${plural(orders.length, 'open order')}.`), ' Nothing was cancelled. Open each to keep it or turn it down.'),
+    h('p', {}, h('strong', {}, `This affects ${plural(orders.length, 'open order')}.`), ' Nothing was cancelled. Open each order to keep or reject it.'),
     h('ul', {class: 'plain affected'}, orders.map(row)));
 }
 

@@ -1,4 +1,4 @@
-// Makes sure that a new order is noticed: it rings until somebody looks, and again shortly before the order expires.
+// The new-order alarm. It rings until someone touches the page, and again shortly before an order expires.
 
 import {fill, h} from '../shared/dom.js';
 import {clock, dishName, plural} from '../shared/format.js';
@@ -91,7 +91,7 @@ function message() {
   const first = fresh[0];
   return h('p', {class: 'calling'},
     fresh.length === 1 ? `New order ${first.number}: ${first.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`
-      : fresh.length ? `New orders: ${fresh.length}` : `${plural(waiting.length, 'order')} without an answer`,
+      : fresh.length ? `New orders: ${fresh.length}` : `${plural(waiting.length, 'order')} waiting to be accepted`,
     !isInbox && [' ', h('a', {href: address('inbox', known.id)}, 'Show')]);
 }
 
@@ -112,7 +112,7 @@ function notify(text, orders) {
   }
   try {
     const first = Math.min(...orders.map(order => Date.parse(order.answerBy)));
-    const shown = new Notice(text, {tag: orders[0].id, requireInteraction: true, body: `Answer before ${clock(first)}.`});
+    const shown = new Notice(text, {tag: orders[0].id, requireInteraction: true, body: `Accept or reject by ${clock(first)}.`});
     shown.addEventListener('click', () => {
       window.focus();
       shown.close();

@@ -24,9 +24,9 @@ const isHeld = () => lock !== null && !lock.released;
 
 /** Why the screen may go to sleep, and what helps. Empty while it stays on. */
 export function whySleeps() {
-  const setting = 'Set this device’s screen to never turn off: asleep, it does not ring.';
+  const setting = 'Set this device’s screen to stay on. Order alerts do not sound while it is asleep.';
   if (!locks) {
     return `${window.isSecureContext ? 'This browser' : 'Without https, this page'} cannot keep the screen on. ${setting}`;
   }
-  return isHeld() || (isAsking && lock === null) ? '' : `The screen may go to sleep. Tap the page. If this stays: ${setting}`;
+  return isHeld() || (isAsking && lock === null) ? '' : `The screen may go to sleep. Tap the page. If this warning remains: ${setting}`;
 }

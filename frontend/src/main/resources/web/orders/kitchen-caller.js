@@ -1,4 +1,4 @@
-// The form for what a caller says besides the dishes. It is kept, because a new order may call the cook away.
+// The form for a telephone customer's details. Its contents are saved, because a new order may interrupt the cook.
 
 import {atTheDoor, WAYS} from '../payments/ways.js';
 import {field, h, select} from '../shared/dom.js';
@@ -31,18 +31,18 @@ export function callerForm(services, changed) {
   // A day that has passed since must not turn into "now".
   const gone = kept.day && !days.some(([date]) => date === kept.day) ? [[kept.day, kept.day]] : [];
   const fields = {
-    service: select('How', offered, kept.service, null, attributes('service')),
+    service: select('Order type', offered, kept.service, null, attributes('service')),
     day: select('When', [['', 'As soon as possible'], ...gone, ...days], kept.day ?? '', null, attributes('day')),
-    time: text('Time in the UK', 'time', {type: 'time', required: true, maxlength: null}),
+    time: text('Time (UK)', 'time', {type: 'time', required: true, maxlength: null}),
     name: text('Name', 'name', {required: true}),
     phone: text('Phone', 'phone', {type: 'tel'}),
     postcode: text('Postcode', 'postcode', {required: true}),
     line1: text('Address', 'line1', {required: true}),
     line2: text('Flat (optional)', 'line2'),
     voucher: text('Voucher (optional)', 'voucher'),
-    paymentMethod: select('Pays', [], '', null, attributes('paymentMethod')),
+    paymentMethod: select('Payment method', [], '', null, attributes('paymentMethod')),
     note: note('Note for the kitchen (optional)', 'note'),
-    doorNote: note('Note for the door (optional)', 'doorNote'),
+    doorNote: note('Delivery instructions (optional)', 'doorNote'),
   };
   const value = key => fields[key].hidden ? '' : fields[key].input.value.trim();
   const given = (...keys) => Object.fromEntries(keys.map(key => [key, value(key)]).filter(([, typed]) => typed));
@@ -79,7 +79,7 @@ export function callerForm(services, changed) {
   offerWays([]);
   const {note: forKitchen, doorNote, ...short} = fields;
   return {
-    element: h('fieldset', {class: 'panel'}, h('legend', {}, 'The caller'), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
+    element: h('fieldset', {class: 'panel'}, h('legend', {}, 'Customer details'), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
     priced: () => ({...given('service', 'postcode', 'voucher'), ...(value('time') && {wantedAt: inLondon(value('day'), value('time'))})}),
     rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note', 'paymentMethod'), ...(isDelivery() && {doorNote: value('doorNote')})}),
     offerWays,

@@ -1,4 +1,4 @@
-// The kitchen's part in a delivery: it hands the order to one of its drivers, takes it out itself, or takes it back.
+// The kitchen's delivery actions: assigning one of its drivers, delivering the order itself, or unassigning the driver.
 
 import {account, get} from '../shared/api.js';
 import {answerOf, button, complaint, confirmed, fill, h} from '../shared/dom.js';
@@ -33,23 +33,23 @@ function steps(order, command, isOpened) {
   const isOut = order.status === 'OUT_FOR_DELIVERY';
   const main = (label, name, work = () => command(name)) => button(label, work, {class: 'main', 'data-do': name});
   const quiet = (label, name, work) => button(label, work, {class: 'quiet', 'data-do': name});
-  const hand = quiet(order.courier ? 'Another driver' : 'Hand to a driver', 'hand-over', () => handOver(order, command));
+  const hand = quiet(order.courier ? 'Change driver' : 'Assign driver', 'hand-over', () => handOver(order, command));
   const way = !isOpened && order.courier === account()?.id && (isOut || order.status === 'READY') && deliverTo(order);
   if (isOut) {
-    const failed = withReason(`fail-${isOpened ? 'opened-' : ''}${order.id}`, 'Could not deliver', 'Why not?', reason => command('fail', {reason}));
+    const failed = withReason(`fail-${isOpened ? 'opened-' : ''}${order.id}`, 'Could not deliver', 'What went wrong?', reason => command('fail', {reason}));
     return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [main('Delivered', 'deliver'), failed.open], isOpened && hand), isOurs && failed.form];
   }
   const takeOut = async () => await command('hand-over') && command('pick-up');
   return IN_KITCHEN.includes(order.status) && [way, h('p', {class: 'actions'},
-    order.status === 'READY' && (order.courier ? isOurs && main('It has left', 'pick-up') : main('I take it out', 'take-out', takeOut)),
+    order.status === 'READY' && (order.courier ? isOurs && main('Out for delivery', 'pick-up') : main('Deliver it myself', 'take-out', takeOut)),
     (isOpened || !order.courier) && hand,
-    order.courier && quiet('Take it back', 'take-back', async () => await maySnatch(order) && command('take-back')))];
+    order.courier && quiet('Unassign driver', 'take-back', async () => await maySnatch(order) && command('take-back')))];
 }
 
 /** A courier who has claimed the delivery may be on the way already. */
 const maySnatch = order => !order.courier || isInHouse(order)
-  || confirmed(`Take ${order.number} from ${typed(order.courierName ?? 'the courier')}?`,
-    'They have claimed this delivery. It disappears from their page.', 'Take it', 'Leave it');
+  || confirmed(`Unassign ${typed(order.courierName ?? 'the courier')} from ${order.number}?`,
+    'They have claimed this delivery. It will be removed from their list.', 'Unassign', 'Keep courier');
 
 async function handOver(order, command) {
   const body = await maySnatch(order) && await chosenDriver(order);
@@ -66,8 +66,8 @@ async function chosenDriver(order) {
     dialog.close();
   }, attributes);
   const drivers = h('div', {}, progress());
-  const dialog = h('dialog', {'aria-labelledby': 'who-drives'}, h('h2', {id: 'who-drives'}, `Who takes ${order.number}?`), drivers,
-    h('p', {class: 'actions'}, choice('I do', {}, {'data-do': 'myself'}), choice('Back', null, {class: 'quiet'})));
+  const dialog = h('dialog', {'aria-labelledby': 'who-drives'}, h('h2', {id: 'who-drives'}, `Who is delivering ${order.number}?`), drivers,
+    h('p', {class: 'actions'}, choice('Me', {}, {'data-do': 'myself'}), choice('Back', null, {class: 'quiet'})));
   // Asked each time, because somebody may have joined a minute ago.
   get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}/staff`).then(({items}) => {
     const names = items.filter(person => person.job === 'DRIVER').map(person => person.name);

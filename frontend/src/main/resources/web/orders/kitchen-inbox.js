@@ -1,4 +1,4 @@
-// The kitchen's board: new orders first, and below them what is being cooked.
+// The kitchen's order board: new orders at the top, and orders in progress below them.
 
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
@@ -17,7 +17,7 @@ import {onOrders} from './kitchen-watch.js';
 const COLUMNS = [
   ['New', ['PLACED']],
   ['Accepted', ['ACCEPTED']],
-  ['In the kitchen', ['PREPARING']],
+  ['Preparing', ['PREPARING']],
   ['Ready', ['READY']],
   ['On the way', ['OUT_FOR_DELIVERY']],
 ];
@@ -29,7 +29,7 @@ export async function inboxView({argument: id, leaving}) {
   const restaurant = await get(path, {signal: leaving});
   const live = liveLine();
   const refused = h('div');
-  const cut = notice('warn', h('p', {id: 'more'}, 'There are more open orders than this board can show. The oldest appear when you finish others.'));
+  const cut = notice('warn', h('p', {id: 'more'}, 'There are more open orders than this board can show. The oldest will appear as you finish others.'));
   const unpaid = unpaidNotice();
   const columns = COLUMNS.map(([name, statuses]) => column(name, statuses));
   let opened = null;
@@ -77,7 +77,7 @@ export async function inboxView({argument: id, leaving}) {
   return [
     h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut, unpaid,
     closedNotice(path, restaurant, leaving),
-    !isWorker && notice('info', h('p', {}, 'You are watching as an operator. Only the owner and the staff can answer orders.')),
+    !isWorker && notice('info', h('p', {}, 'You are viewing as an operator. Only the owner and staff can accept orders.')),
     lost.element, fresh.element, isWorker && bar.element, fresh.list,
     h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
     later.element, isWorker && kitchenPush(id),
@@ -94,7 +94,7 @@ function unpaidNotice() {
   element.hidden = true;
   element.show = orders => {
     const numbers = orders.filter(isNoLongerPaid).map(order => order.number).join(', ');
-    const words = `No longer paid online: ${numbers}. Collect the money at the door, whatever a printed ticket says.`;
+    const words = `No longer paid online: ${numbers}. Take payment on delivery or collection, even if the printed ticket says PAID.`;
     element.hidden = !numbers;
     if (text.textContent !== words) {
       text.textContent = words;
@@ -105,7 +105,7 @@ function unpaidNotice() {
 
 /** A board stays open all day, so this asks again whether the restaurant is. */
 function closedNotice(path, first, leaving) {
-  const element = notice('warn', h('p', {id: 'closed'}, 'Closed for new orders now. ', h('a', {href: address('hours', first.id)}, 'Opening hours and pause')));
+  const element = notice('warn', h('p', {id: 'closed'}, 'You are currently closed for new orders. ', h('a', {href: address('hours', first.id)}, 'Opening hours and pause')));
   const show = restaurant => (element.hidden = restaurant.openNow);
   const timer = setInterval(() => get(path, {signal: leaving}).then(show, () => {}), MINUTE_MILLIS);
   leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
@@ -115,8 +115,8 @@ function closedNotice(path, first, leaving) {
 
 /** Orders for later, the next one first. They join the new ones when the kitchen has to answer them. */
 function laterOrders(make) {
-  const waiting = column('For later', []);
-  const cut = h('p', {class: 'soft', id: 'more-later'}, 'More orders follow after these. They appear as their time comes nearer.');
+  const waiting = column('Scheduled', []);
+  const cut = h('p', {class: 'soft', id: 'more-later'}, 'There are more scheduled orders. They will appear nearer the time.');
   const element = h('section', {hidden: true}, waiting.element, waiting.list, cut);
   const shown = cards(make, () => waiting.list);
   return {
@@ -137,7 +137,7 @@ function column(name, statuses) {
     statuses,
     list,
     element: h('h2', {}, `${name} `, number),
-    sayNone: isKnown => (isKnown ? list.setAttribute('data-none', statuses.includes('PLACED') ? 'No new orders. They appear here by themselves.' : 'None')
+    sayNone: isKnown => (isKnown ? list.setAttribute('data-none', statuses.includes('PLACED') ? 'No new orders. They will appear here automatically.' : 'None')
       : list.removeAttribute('data-none')),
     count() {
       const now = String(list.childElementCount);

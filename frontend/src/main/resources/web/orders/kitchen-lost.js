@@ -1,4 +1,5 @@
-// Orders that expired, that somebody else cancelled, or whose money is missing: they stay on the board until somebody has seen them.
+// Lists orders that expired, were cancelled by someone else or turned out to be unpaid. They stay on the kitchen board until
+// someone dismisses them.
 
 import {get, onCommand} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
@@ -37,9 +38,9 @@ export function lostOrders(path, leaving, ended) {
       markSeen(orders.map(order => order.id));
       show();
     };
-    fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': 'Lost orders'},
+    fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': 'Missed, cancelled and unpaid orders'},
       h('ul', {class: 'plain'}, left.map(order => h('li', {'data-lost': order.id},
-        h('span', {}, h('strong', {}, order.number), ` of ${when(order.placedAt)}: ${why(order)}`),
+        h('span', {}, h('strong', {}, order.number), `, placed ${when(order.placedAt)}: ${why(order)}`),
         button('Dismiss', () => dismiss([order]), {class: 'quiet tiny', 'aria-label': `Dismiss ${order.number}`})))),
       left.length > 1 && button('Dismiss all', () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
   };
@@ -84,7 +85,7 @@ function why(order) {
     return `handed over as paid, but ${money(order.unpaidPence)} was released or refunded.`;
   }
   const {by, reason} = lastStep(order) ?? {};
-  const what = order.status === 'EXPIRED' ? 'expired, because nobody answered it in time'
+  const what = order.status === 'EXPIRED' ? 'expired because it was not accepted in time'
     : order.status === 'CANCELLED' ? `cancelled by the ${by}` : statusText(order.status).toLowerCase();
   return reason ? `${what}: ${reason}` : `${what}.`;
 }

@@ -1,4 +1,4 @@
-// All of an order, in a dialog above the kitchen's board: dishes with their allergens, address, messages and every command.
+// The order details dialog on the kitchen board: dishes with their allergens, address, messages and all actions.
 
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
@@ -43,7 +43,7 @@ export function openOrder(first, minutes) {
   const delivery = role === 'restaurant' ? deliverySteps(command, true) : null;
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
   const talk = h('div', {}, !first.erased && [
-    first.byTelephone && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
+    first.byTelephone && h('p', {class: 'soft small'}, 'Telephone customers cannot see messages. Ring them if something changes.'),
     workerTalk(path, leaving.signal, role, message => markHeard(first.id, message))]);
   let isFollowed = false;
   let now = first;
@@ -81,10 +81,10 @@ export function openOrder(first, minutes) {
   };
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`, first.byTelephone && ' · By telephone'),
-      button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
+      button('Back to orders', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
-    h('p', {class: 'actions'}, button('Print for the kitchen', () => print(false), {class: 'quiet', 'data-do': 'print'}),
-      button('Print for the bag', () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
+    h('p', {class: 'actions'}, button('Print kitchen ticket', () => print(false), {class: 'quiet', 'data-do': 'print'}),
+      button('Print bag ticket', () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
     talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, closed};
@@ -93,7 +93,7 @@ export function openOrder(first, minutes) {
 function content(order) {
   const to = order.deliverTo;
   return [
-    order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, 'The note may speak of an allergy.'))),
+    order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, 'Possible allergy: read the note.'))),
     order.note && h('p', {class: 'typed'}, h('strong', {}, 'Note: ', h('bdi', {}, order.note))),
     linesOf(order),
     order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
@@ -107,7 +107,7 @@ function stopping(order, command) {
   if (order.status === 'COMPLETED') {
     return corrections(order, command);
   }
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason for cancelling', reason => command('cancel', {reason}));
   return !isOver(order.status) && answered(null, null, cancel);
 }
 
@@ -119,10 +119,10 @@ function commands(order, command, latest, minutes) {
     let promised = null;
     ready.input.addEventListener('change', () => (promised = null));
     const accept = press('Accept', 'accept', () => (promised ??= promise(order, Number(ready.input.value))));
-    return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, 'Reject', 'Why do you reject it? The customer reads this.', reason => command('reject', {reason})));
+    return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, 'Reject', 'Reason for rejecting (shown to the customer)', reason => command('reject', {reason})));
   }
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
-  const later = button('10 minutes more', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason for cancelling', reason => command('cancel', {reason}));
+  const later = button('Add 10 minutes', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   const short = shortening(order, command);
   switch (order.status) {
     case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];

@@ -1,4 +1,5 @@
-// Prints an order with the browser: large and without the dishes' prices for the kitchen, or with address and prices for the bag.
+// Prints an order from the browser: a kitchen ticket in large type without dish prices, or a bag ticket with the address and
+// prices.
 
 import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
@@ -35,7 +36,7 @@ export function printSheet(sheet) {
 export function outdatedMark(order) {
   const old = read('printed', []).find(each => each.id === order.id && each.due !== dueText(order));
   return old && !isOver(order.status)
-    ? h('strong', {class: 'mark warn outdated'}, `The ticket for the ${old.isForBag ? 'bag' : 'kitchen'} is outdated: print it again`) : null;
+    ? h('strong', {class: 'mark warn outdated'}, `The ${old.isForBag ? 'bag' : 'kitchen'} ticket is out of date: reprint it`) : null;
 }
 
 function tidy() {
@@ -74,7 +75,7 @@ function bag(order) {
     doorNoteOf(order),
     isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
     h('table', {}, h('tbody', {}, linesLeft(order).map(line => amount(dish(line), line.linePence)),
-      [['Voucher', -order.discountPence], ['Delivery', order.deliveryFeePence], ['Service', order.serviceFeePence], ['Tip', order.tipPence]]
+      [['Voucher', -order.discountPence], ['Delivery', order.deliveryFeePence], ['Service fee', order.serviceFeePence], ['Tip', order.tipPence]]
         .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),
       amount(h('strong', {}, 'Total'), order.totalPence))),
   ];

@@ -1,4 +1,5 @@
-// Keeps the page able to ring, and says so when it is not: without sound, without a connection, or with a screen that may sleep.
+// Keeps the new-order alarm working, and warns when it may not: the sound is blocked, the connection is down, or the screen may
+// go to sleep.
 
 import {button, fill, h} from '../shared/dom.js';
 import {read, write} from '../shared/store.js';
@@ -39,8 +40,8 @@ export function startReadiness(settings, warning) {
       settings.hidden = !now.isWorking;
       sleeps.textContent = now.sleeps;
       fill(asking, soundSwitch(now, decide));
-      fill(warning, now.obstacle && h('p', {class: 'calling cannot', id: 'silent'}, `This page cannot ring: ${OBSTACLES[now.obstacle]} `,
-        now.obstacle === 'sound' && decide(true, 'Switch the sound on', {class: 'main', id: 'sound-on'})));
+      fill(warning, now.obstacle && h('p', {class: 'calling cannot', id: 'silent'}, `Order alerts are not working: ${OBSTACLES[now.obstacle]} `,
+        now.obstacle === 'sound' && decide(true, 'Turn sound on', {class: 'main', id: 'sound-on'})));
     }
   };
   const decide = (isOn, text, attributes) => button(text, () => {
@@ -74,9 +75,9 @@ export function startReadiness(settings, warning) {
 }
 
 const OBSTACLES = {
-  waiting: 'it gets no orders at the moment. Trying again …',
-  refused: 'it was refused the orders. Open “Orders” to see why.',
-  sound: 'the browser holds the sound back.',
+  waiting: 'this page is not receiving orders. Reconnecting…',
+  refused: 'this page could not load your orders. Open “Orders” to see why.',
+  sound: 'the browser is blocking the sound.',
 };
 
 /** One of OBSTACLES, or null. */
@@ -90,12 +91,12 @@ function obstacle() {
 /** Asks once whether it may ring. Afterwards a small button changes the answer. */
 function soundSwitch(now, decide) {
   if (now.choice === null) {
-    return h('p', {class: 'calling'}, 'New orders can ring until somebody looks. ',
-      decide(true, 'Let them ring', {class: 'main', id: 'ring'}), ' ', decide(false, 'Stay silent', {class: 'quiet'}));
+    return h('p', {class: 'calling'}, 'Play a sound for new orders until someone responds? ',
+      decide(true, 'Turn sound on', {class: 'main', id: 'ring'}), ' ', decide(false, 'Keep sound off', {class: 'quiet'}));
   }
-  const state = !now.choice ? 'Sound is off.' : now.obstacle ? 'It cannot ring.' : 'Sound is on.';
+  const state = !now.choice ? 'Sound is off.' : now.obstacle ? 'Alerts are not working.' : 'Sound is on.';
   return h('p', {class: 'soft small'}, h('span', {id: 'sound'}, state), ' ',
-    decide(!now.choice, now.choice ? 'Stay silent' : 'Let orders ring', {class: 'quiet tiny', id: 'sound-switch'}));
+    decide(!now.choice, now.choice ? 'Turn sound off' : 'Turn sound on', {class: 'quiet tiny', id: 'sound-switch'}));
 }
 
 function askToNotify() {

@@ -1,4 +1,5 @@
-// The sound of the kitchen's alarm. A browser can refuse it or take it away at any time, so this also knows whether it works.
+// Plays the kitchen's alarm sound. Browsers can block or suspend audio at any time, so this module also tracks whether it
+// works.
 
 const TONES = [880, 660, 880];
 const TONE_SECONDS = 0.18;

@@ -1,4 +1,4 @@
-// An order on the kitchen's board: only what tells it apart and the next step. The rest opens with its number.
+// An order's card on the kitchen board: a short summary and the next action. Tapping the order number opens the details.
 
 import {dueMark} from '../payments/due.js';
 import {button, fill, h} from '../shared/dom.js';
@@ -18,7 +18,7 @@ const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
 export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
   const command = commander(first.id, said);
-  const box = h('input', {type: 'checkbox', 'aria-label': `Choose ${first.number}`, onchange: () => board.chosen()});
+  const box = h('input', {type: 'checkbox', 'aria-label': `Select ${first.number}`, onchange: () => board.chosen()});
   const time = h('span', {class: 'left'});
   const action = h('span');
   const what = h('p', {class: 'what'});
@@ -41,7 +41,7 @@ export function ticket(first, board) {
     now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
     now.note && h('span', {class: 'mark'}, now.note),
     // The allergy may have been written into the wrong field.
-    now.mentionsAllergy && now.doorNote ? h('span', {class: 'mark'}, h('span', {class: 'soft'}, 'At the door: '), typed(now.doorNote)) : null);
+    now.mentionsAllergy && now.doorNote ? h('span', {class: 'mark'}, h('span', {class: 'soft'}, 'Delivery instructions: '), typed(now.doorNote)) : null);
   const tick = () => {
     const until = now.answerBy ? Date.parse(now.answerBy) - Date.now() : null;
     // An order for later has days.

@@ -1,5 +1,5 @@
-// Follows the open orders of the restaurant that this page works for. It goes on in every view, so that a new order
-// is noticed while somebody edits the menu.
+// Subscribes to the current restaurant's open orders. The subscription stays active in every view, so that a new order is
+// noticed while someone edits the menu.
 
 import {recheckRights} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';

@@ -1,4 +1,5 @@
-// Offers a returning customer the last order again, on the start page and in a shop. The offer floats, so nothing moves when it arrives.
+// Offers a returning customer their last order again, on the home page and in a shop. The offer floats above the page, so it
+// causes no layout shift.
 
 import {caller, get, onSession, withQuery} from '../shared/api.js';
 import {button, h, parts} from '../shared/dom.js';

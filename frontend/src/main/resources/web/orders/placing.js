@@ -1,5 +1,5 @@
-// Places an order exactly once. The key is created when the checkout opens, and is stored with the request until
-// the answer arrives. So a second click, another tab, a lost answer or a reload repeats the same request.
+// Places an order exactly once. The idempotency key is created when the checkout opens, and is stored with the request until
+// the response arrives. So a second click, a second tab, a lost response or a reload repeats the same request.
 
 import {call, caller, newKey, Problem} from '../shared/api.js';
 import {forget, read, write} from '../shared/store.js';
@@ -39,12 +39,12 @@ export function giveUp() {
  */
 function checkMine(mine) {
   if (read('placing')?.key !== mine.key) {
-    throw new Problem(LEFT, 'Not sent again: the order was finished in another tab.', {retryable: false});
+    throw new Problem(LEFT, 'The order was not sent again because it was completed in another tab.', {retryable: false});
   }
   const now = caller();
   if (mine.by && now && now !== mine.by) {
     giveUp();
-    throw new Problem(LEFT, 'Not sent again: you were a different customer when you ordered.', {retryable: false});
+    throw new Problem(LEFT, 'The order was not sent again because you have switched accounts since ordering.', {retryable: false});
   }
 }
 

@@ -1,4 +1,4 @@
-// The steps of an order, as its customer sees them.
+// The progress bar on the customer's order page.
 
 import {h} from '../shared/dom.js';
 import {icon} from '../shared/states.js';

@@ -1,4 +1,4 @@
-// One order with its dishes and messages, for the restaurant and the courier.
+// Shows one order with its dishes and messages to the restaurant or the courier.
 
 import {workerTalk} from '../messages/talk.js';
 import {dueMark} from '../payments/due.js';
@@ -13,7 +13,7 @@ export async function talkView({argument: id, leaving}) {
   return [
     h('h1', {}, `Order ${order.number} at ${order.restaurantName}`),
     h('p', {class: 'soft'}, `${statusOf(order)} · `, h('code', {}, order.id)),
-    h('section', {class: 'panel', 'aria-label': 'What was ordered'}, dueMark(order), linesOf(order),
+    h('section', {class: 'panel', 'aria-label': 'Order summary'}, dueMark(order), linesOf(order),
       order.note && order.note !== order.doorNote && h('p', {class: 'typed'}, `Note: ${order.note}`), doorNoteOf(order)),
     order.erased ? h('p', {class: 'soft'}, ERASED) : workerTalk(path, leaving, roleIn(order)),
     h('p', {}, button('Back', () => history.back(), {class: 'quiet'})),

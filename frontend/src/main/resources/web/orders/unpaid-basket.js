@@ -1,4 +1,4 @@
-// Keeps the basket of an order that waits for its payment, and gives it back if the order ends unpaid.
+// Saves the basket of an order that is awaiting online payment, and restores it if the order ends unpaid.
 
 import {endedUnpaid} from '../shared/format.js';
 import {forget, read, write} from '../shared/store.js';

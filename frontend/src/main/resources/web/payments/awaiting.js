@@ -1,4 +1,5 @@
-// An order that waits for its online payment: the way to Stripe's page and back, and the door as the way out.
+// The panel for an order that is awaiting online payment. It sends the customer to Stripe, checks the result on their return,
+// and offers payment at the door instead.
 
 import {get, newKey, post} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
@@ -67,12 +68,12 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
 
 function words(order, phase, url) {
   return [
-    phase === 'opening' && progress('Opening the payment page …'),
-    phase === 'checking' && progress('Checking whether you have paid …'),
+    phase === 'opening' && progress('Opening the payment page…'),
+    phase === 'checking' && progress('Checking your payment…'),
     phase === 'offering' && !url
-      && notice('warn', h('p', {id: 'no-page'}, `Paying online does not work at the moment. You can wait here, or pay ${where(order.service)} instead.`)),
-    phase !== 'checking' && h('p', {}, 'The restaurant has not seen this order yet. Unless it is paid by ', h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy)), ', it ends.',
-      phase === 'offering' && url && ' If you have just paid, wait here: you cannot pay twice.'),
+      && notice('warn', h('p', {id: 'no-page'}, `Online payment is unavailable at the moment. You can wait here, or pay ${where(order.service)} instead.`)),
+    phase !== 'checking' && h('p', {}, 'This order has not been sent to the restaurant yet. Pay by ', h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy)), ' or it will expire.',
+      phase === 'offering' && url && ' If you have just paid, wait here: you will not be charged twice.'),
   ];
 }
 

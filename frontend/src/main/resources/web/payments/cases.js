@@ -1,4 +1,4 @@
-// Money that needs a person: the list, and a notice that leads to it.
+// The list of payment issues that need attention, and a notice that links to the list.
 
 import {get, newKey, post, withQuery} from '../shared/api.js';
 import {button, complaint, confirmed, fill, h, notice} from '../shared/dom.js';
@@ -16,10 +16,10 @@ export async function casesPanel(path, linkTo, leaving) {
   const page = cursor => get(withQuery(path, {cursor}), {signal: leaving});
   const row = order => h('li', {class: 'panel ticket', 'data-id': order.orderId},
     h('h3', {}, order.number, h('bdi', {}, order.restaurantName ?? order.restaurantId ?? 'Unknown order')),
-    h('p', {class: 'soft small'}, `Since ${when(order.since)}`, order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, 'Show the order')]),
+    h('p', {class: 'soft small'}, `Since ${when(order.since)}`, order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, 'View order')]),
     order.cases.map(found => oneCase(path, order, found)));
-  return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, 'Money that needs a person'),
-    paged(await page(), page, row, 'Nothing needs a person.'));
+  return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, 'Payment issues'),
+    paged(await page(), page, row, 'No payments need attention.'));
 }
 
 function oneCase(path, order, found) {
@@ -31,13 +31,13 @@ function oneCase(path, order, found) {
     ? post(`/v1/orders/${encodeURIComponent(order.orderId)}/refunds/${encodeURIComponent(found.about)}/repaid`, {}, {key})
     : post(`${path}/tick-off`, {orderId: order.orderId, caseId: found.id}, {key});
   const isSure = () => isOwed
-    ? confirmed(`Has the customer got ${money(found.pence)}?`, 'This only notes that it was paid back in another way. No money moves.', 'Yes, it is repaid', 'Not yet')
-    : confirmed('Has somebody dealt with this?', 'It leaves the list of the restaurant and of the office. No money moves.', 'Yes, tick it off', 'Not yet');
-  const tick = button(isOwed ? 'Repaid by hand' : 'Tick off', async () => {
+    ? confirmed(`Has the customer received ${money(found.pence)}?`, 'This only records that you refunded it another way. No money will be sent.', 'Yes, mark as refunded', 'Not yet')
+    : confirmed('Mark this issue as resolved?', 'It will be removed from the restaurant’s list and the operators’ list. No money will be sent.', 'Yes, it is resolved', 'Not yet');
+  const tick = button(isOwed ? 'Mark as refunded manually' : 'Mark as resolved', async () => {
     if (await isSure()) {
       await send().then(() => {
         tick.remove();
-        fill(said, notice('good', h('p', {}, 'Dealt with.'))).focus();
+        fill(said, notice('good', h('p', {}, 'Resolved.'))).focus();
       }, problem => fill(said, complaint(problem)));
     }
   }, {class: 'quiet', 'data-do': 'tick-off'});
@@ -49,7 +49,7 @@ export function casesNotice(path, href, leaving) {
   const element = h('div');
   // The list itself says why it cannot be read. Until then, the last answer stands.
   const look = () => get(path, {signal: leaving}).then(({items, nextCursor}) => {
-    const words = items.length === 0 ? '' : `The money of ${nextCursor ? 'more than ' : ''}${plural(items.length, 'order')} needs a person.`;
+    const words = items.length === 0 ? '' : `Payment needs attention on ${nextCursor ? 'more than ' : ''}${plural(items.length, 'order')}.`;
     if (element.textContent !== words) {
       fill(element, words && notice('warn', h('p', {id: 'money-cases'}, h('a', {href}, words))));
     }

@@ -1,4 +1,4 @@
-// What those who hand over the food must know: whether it is paid, or what to collect.
+// An order's payment status for the staff who hand over the food: paid, or the amount to take.
 
 import {h, notice} from '../shared/dom.js';
 import {isOver, money} from '../shared/format.js';
@@ -40,12 +40,12 @@ export function dueText(order) {
     return 'PAID';
   }
   if (toCollect(order) === 0) {
-    return 'Nothing to collect';
+    return 'Nothing to pay';
   }
   if (isNoLongerPaid(order)) {
-    return `NO LONGER PAID: collect ${money(toCollect(order))}`;
+    return `NO LONGER PAID: ${money(toCollect(order))} to pay`;
   }
-  return `${order.status === 'COMPLETED' ? 'Collected' : 'Collect'} ${money(toCollect(order))}${how ? `, ${how}` : ''}`;
+  return `${order.status === 'COMPLETED' ? 'Paid' : 'To pay:'} ${money(toCollect(order))}${how ? `, ${how}` : ''}`;
 }
 
 export function dueMark(order) {
@@ -56,11 +56,11 @@ export function dueMark(order) {
 /** What somebody has to act on, in whole sentences. */
 export function moneyTrouble(order) {
   const all = [
-    isNoLongerPaid(order) && `This order was paid online, and no longer is. Collect ${money(toCollect(order))} when you hand it over.`,
-    order.unpaidPence > 0 && `Food without money: it was handed over as paid, but ${money(order.unpaidPence)} was released or refunded.`,
-    overpaid(order) > 0 && `The order was corrected after it was paid. Give the customer ${money(overpaid(order))} back, and note it as a refund.`,
+    isNoLongerPaid(order) && `The online payment for this order no longer covers it. Take ${money(toCollect(order))} when you hand it over.`,
+    order.unpaidPence > 0 && `Unpaid order: it was handed over as paid, but ${money(order.unpaidPence)} was released or refunded.`,
+    overpaid(order) > 0 && `The order was corrected after it was paid. Refund the customer ${money(overpaid(order))}, and record the refund.`,
     order.owedPence > 0 && `A refund has failed. The restaurant owes the customer ${money(order.owedPence)}.`,
-    order.payment?.dispute && `The customer has disputed the payment. Stripe says: ${order.payment.dispute.replaceAll('_', ' ')}.`,
+    order.payment?.dispute && `The customer has disputed the payment. Status in Stripe: ${order.payment.dispute.replaceAll('_', ' ')}.`,
   ].filter(Boolean);
   return all.length > 0 ? notice('bad', all.map(text => h('p', {class: 'money-trouble'}, text))) : null;
 }

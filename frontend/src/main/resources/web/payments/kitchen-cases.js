@@ -1,4 +1,4 @@
-// Adds a restaurant's cases of money to views of the kitchen. Both put theirs below the view's title.
+// Adds a restaurant's payment issues to kitchen views, as a notice or as a list below the view's title.
 
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';

@@ -1,4 +1,4 @@
-// An order's refunds: the list that all read, and the form with which owners and operators make one.
+// An order's refunds: the list that everyone sees, and the form that owners and operators use to issue one.
 
 import {penceOf, pounds} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
@@ -8,11 +8,11 @@ import {collected, givenBack, overpaid} from './due.js';
 
 const STATES = {
   WANTED: 'not sent to Stripe yet',
-  PENDING: 'waiting at Stripe',
+  PENDING: 'pending with Stripe',
   DONE: 'sent to the card',
   FAILED: 'failed',
   STOPPED: 'not made',
-  BY_HAND: 'given back by the restaurant itself',
+  BY_HAND: 'refunded directly by the restaurant',
 };
 const REASON_CHARS_MAX = 500;
 
@@ -56,8 +56,8 @@ export function refundPanel(orderId, changed) {
   const element = h('div', {class: 'refunding'}, list, form, said);
   const repaid = refund => {
     const key = newKey();
-    return refund.state === 'FAILED' && button('Repaid by hand', async () => {
-      if (await confirmed(`Has the customer got ${money(refund.pence)}?`, 'This only notes that the restaurant has paid it back itself. No money moves.', 'Yes, it is repaid', 'Not yet')) {
+    return refund.state === 'FAILED' && button('Mark as refunded manually', async () => {
+      if (await confirmed(`Has the customer received ${money(refund.pence)}?`, 'This only records that the restaurant has refunded it directly. No money will be sent.', 'Yes, mark as refunded', 'Not yet')) {
         await post(`${path}/${encodeURIComponent(refund.id)}/repaid`, {}, {key}).then(order => (fill(said), changed(order)),
           problem => fill(said, complaint(problem)));
       }
@@ -77,8 +77,8 @@ export function refundPanel(orderId, changed) {
 }
 
 function refundForm(path, said, changed) {
-  const amount = field('How much, in pounds', {'data-refund': 'amount', ...pounds(undefined, {minPence: 1})});
-  const why = field('Why? The customer reads this.', {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
+  const amount = field('Refund amount (£)', {'data-refund': 'amount', ...pounds(undefined, {minPence: 1})});
+  const why = field('Reason (shown to the customer)', {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
   const offer = (name, pence) => button('', () => {
     amount.input.value = (pence() / 100).toFixed(2);
     amount.input.dispatchEvent(new Event('change'));
@@ -101,7 +101,7 @@ function refundForm(path, said, changed) {
   };
   const typed = () => {
     amount.say(penceOf(amount) > leftPence ? `At most ${money(leftPence)} can be refunded.` : '');
-    why.say(why.input.value.trim() ? '' : 'Give a reason.');
+    why.say(why.input.value.trim() ? '' : 'Enter a reason.');
     const wrong = form.querySelector('[aria-invalid]');
     wrong?.focus();
     return wrong ? null : {key: newKey(), body: {pence: penceOf(amount), reason: why.input.value.trim()}, isOpen: false};
@@ -119,7 +119,7 @@ function refundForm(path, said, changed) {
       // A temporary refusal says nothing about earlier tries.
       request.isOpen = problem.isOpen || (request.isOpen && problem.retryable);
       keep(request.isOpen ? request : null);
-      fill(said, notice('bad', h('p', {}, request.isOpen ? 'We do not know yet whether this was refunded. Press again; it cannot be refunded twice.' : problem.message)));
+      fill(said, notice('bad', h('p', {}, request.isOpen ? 'We could not confirm this refund. Try again: it will not be refunded twice.' : problem.message)));
     }
   };
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(press, async () => {
@@ -128,7 +128,7 @@ function refundForm(path, said, changed) {
       await send(request);
     }
   }))}, how, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
-  const open = button('Refund …', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'refund'});
+  const open = button('Refund…', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'refund'});
   const turn = isOpen => {
     form.hidden = !isOpen;
     open.setAttribute('aria-expanded', String(isOpen));
@@ -138,11 +138,11 @@ function refundForm(path, said, changed) {
   element.show = now => {
     ({leftPence, overpaidPence} = now);
     difference.hidden = overpaidPence === 0 || overpaidPence === leftPence;
-    difference.textContent = `What was paid too much: ${money(overpaidPence)}`;
+    difference.textContent = `Overpayment: ${money(overpaidPence)}`;
     element.hidden = leftPence <= 0 && sent === null;
-    all.textContent = `All that is left: ${money(Math.max(0, leftPence))}`;
-    how.textContent = now.isOnline ? 'The money goes back to the customer’s card. This cannot be undone.'
-      : 'This order was paid at the door. The restaurant gives the money back itself; this only notes it.';
+    all.textContent = `Full remaining amount: ${money(Math.max(0, leftPence))}`;
+    how.textContent = now.isOnline ? 'The refund will be sent to the customer’s card. This cannot be undone.'
+      : 'This order was paid in person, so the restaurant must refund the customer directly. This form only records the refund.';
   };
   return element;
 }

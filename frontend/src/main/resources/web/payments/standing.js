@@ -1,4 +1,4 @@
-// Where an order's money stands, in words for its customer.
+// Describes an order's payment status to the customer.
 
 import {h, notice} from '../shared/dom.js';
 import {endedUnpaid, isOver, money} from '../shared/format.js';
@@ -9,9 +9,9 @@ import {where, whereAndHow} from './ways.js';
 const isLost = ({status}) => isOver(status) && status !== 'COMPLETED';
 
 const OF_A_HOLD = {
-  HELD: 'You get back what is held on your card.',
-  RELEASING: 'Nothing is taken from your card. The hold on it is being released.',
-  RELEASED: 'Nothing was taken from your card. The hold on it is released, but your bank may still show it for some days.',
+  HELD: 'The amount held on your card will be returned to you.',
+  RELEASING: 'You will not be charged. The hold on your card is being released.',
+  RELEASED: 'You have not been charged. The hold on your card has been released, but your bank may still show it for a few days.',
 };
 
 /** For the order's page. An order that awaits its payment has a panel of its own. */
@@ -19,22 +19,22 @@ export function standing(order) {
   const text = sentences(order).filter(Boolean).join(' ');
   return [
     isNoLongerPaid(order) ? notice('warn', h('p', {id: 'how-to-pay'}, lapsed(order))) : text && h('p', {id: 'how-to-pay'}, text),
-    order.unpaidPence > 0 && notice('warn', h('p', {}, `${money(order.unpaidPence)} of this order is not paid, because the online payment was released or refunded.`)),
+    order.unpaidPence > 0 && notice('warn', h('p', {}, `${money(order.unpaidPence)} of this order is unpaid because the online payment was released or refunded.`)),
     refundList(order),
-    order.owedPence > 0 && notice('bad', h('p', {id: 'owed'}, `The restaurant owes you ${money(order.owedPence)}. Ask it to pay you back in another way.`)),
+    order.owedPence > 0 && notice('bad', h('p', {id: 'owed'}, `The restaurant owes you ${money(order.owedPence)}. Contact them to arrange a refund another way.`)),
     overpaid(order) > 0 && notice('warn', h('p', {id: 'overpaid'}, `The order was corrected after you paid. The restaurant owes you ${money(overpaid(order))}.`)),
     receiptLink(order) && h('p', {}, receiptLink(order)),
   ];
 }
 
 const lapsed = order => [
-  order.payment.online === 'TAKEN' ? 'Your online payment was refunded.' : 'The hold on your card has ended, and nothing was taken.',
+  order.payment.online === 'TAKEN' ? 'Your online payment was refunded.' : 'The hold on your card has ended, and you have not been charged.',
   ` Pay ${where(order.service)} instead: `, h('strong', {}, money(toCollect(order))), '.'];
 
 function sentences(order) {
   const {method, online, onlinePence, takenPence} = order.payment ?? {};
   if (isLost(order)) {
-    return [online === 'UNPAID' ? 'Nothing was taken from your card.' : online === 'TAKEN' ? `Paid online: ${money(takenPence)}.` : OF_A_HOLD[online]];
+    return [online === 'UNPAID' ? 'You have not been charged.' : online === 'TAKEN' ? `Paid online: ${money(takenPence)}.` : OF_A_HOLD[online]];
   }
   if (order.status === 'COMPLETED' && toCollect(order) > 0) {
     return [`Paid ${order.service === 'DELIVERY' ? 'at the door' : 'at the counter'}: ${money(toCollect(order))}.`, OF_A_HOLD[online]];
@@ -44,8 +44,8 @@ function sentences(order) {
   }
   if (online === 'HELD') {
     const isReady = ['READY', 'OUT_FOR_DELIVERY', 'COMPLETED'].includes(order.status);
-    return isReady ? [`${money(order.totalPence)} is being taken from your card.`]
-      : [`${money(onlinePence)} is held on your card.`, `${onlinePence > order.totalPence ? `Only ${money(order.totalPence)}` : 'It'} is taken when the food is ready.`];
+    return isReady ? [`${money(order.totalPence)} is being charged to your card.`]
+      : [`${money(onlinePence)} is held on your card.`, `${onlinePence > order.totalPence ? `Only ${money(order.totalPence)}` : 'It'} will be charged when your food is ready.`];
   }
   return [online === 'TAKEN' ? `Paid online: ${money(takenPence)}.` : OF_A_HOLD[online]];
 }
@@ -57,7 +57,7 @@ export function standingInBrief(order) {
   return [
     order.status === 'AWAITING_PAYMENT' || endedUnpaid(order) ? ''
       : !isOver(order.status) && toCollect(order) > 0 ? `Pay ${money(toCollect(order))} ${whereAndHow(order.service, method)}${isNoLongerPaid(order) ? ' instead' : ''}`
-        : {HELD: 'Held on your card', TAKEN: !back && 'Paid online', RELEASING: 'The hold is being released', RELEASED: 'The hold is released'}[online],
+        : {HELD: 'Held on your card', TAKEN: !back && 'Paid online', RELEASING: 'Card hold being released', RELEASED: 'Card hold released'}[online],
     back,
   ].filter(Boolean).join(' · ');
 }

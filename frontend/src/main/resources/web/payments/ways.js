@@ -1,4 +1,4 @@
-// The ways to pay, and the customer's choice among them.
+// The payment methods, and the customer's choice of one at checkout.
 
 import {get} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
@@ -9,7 +9,7 @@ const HOW = {CASH: 'in cash', CARD_AT_DOOR: 'by card'};
 
 export const atTheDoor = methods => methods.filter(method => method !== 'ONLINE');
 
-export const where = service => service === 'DELIVERY' ? 'at the door' : 'when you collect it';
+export const where = service => service === 'DELIVERY' ? 'at the door' : 'on collection';
 
 /** Such as "at the door, in cash". It names no way that nobody has stated. */
 export const whereAndHow = (service, method) => HOW[method] ? `${where(service)}, ${HOW[method]}` : where(service);
@@ -21,7 +21,7 @@ export function playgroundNotice() {
   const element = h('div', {class: 'playground'});
   isPlayground ??= get('/v1/settings').then(({playground}) => playground, () => (isPlayground = null));
   isPlayground.then(yes => yes && fill(element,
-    notice('warn', h('p', {}, h('strong', {}, 'This is a playground: no money moves.'), ' Do not enter a real card.'))));
+    notice('warn', h('p', {}, h('strong', {}, 'This is a playground: no real payments are taken.'), ' Do not enter a real card.'))));
   return element;
 }
 
@@ -39,7 +39,7 @@ export function wayChoice(wanted, chosen) {
   const explain = () => fill(words,
     wanted === 'ONLINE' && method() !== 'ONLINE' && notice('warn', h('p', {id: 'not-online'}, 'This order cannot be paid online.')),
     h('p', {class: 'small', id: 'how-to-pay'}, method() === 'ONLINE'
-      ? 'You pay on Stripe’s page. The money is held now, and taken when the food is ready.' : `You pay ${whereAndHow(offered.service, method())}.`),
+      ? 'You pay on Stripe’s checkout page. We place a hold on your card now, and charge it when your food is ready.' : `You pay ${whereAndHow(offered.service, method())}.`),
     method() === 'ONLINE' && playgroundNotice());
   const choose = value => {
     wanted = value;
@@ -56,7 +56,7 @@ export function wayChoice(wanted, chosen) {
     if (JSON.stringify(offered) !== JSON.stringify({methods, service})) {
       offered = {methods, service};
       explain();
-      fill(element, methods.length > 1 ? h('fieldset', {class: 'panel ways'}, h('legend', {}, 'How you pay'), methods.map(radio), words) : words);
+      fill(element, methods.length > 1 ? h('fieldset', {class: 'panel ways'}, h('legend', {}, 'Payment method'), methods.map(radio), words) : words);
     }
   };
   return element;

@@ -1,5 +1,5 @@
-// The files that somebody has chosen at once: sends them in turn, and gives them to dishes. It goes on while
-// another view is shown, because a kitchen cannot leave its orders for minutes.
+// A batch of photo uploads: sends the files one at a time and assigns them to dishes. It keeps running while a different view
+// is shown, because a kitchen cannot leave its orders for minutes.
 
 import {onSession} from '../shared/api.js';
 import {photoOrNull, setDishPhoto} from './dish-photos.js';

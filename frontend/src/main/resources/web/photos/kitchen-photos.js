@@ -1,4 +1,4 @@
-// Photos for many dishes at once.
+// The view for uploading photos of many dishes in one go.
 
 import {get} from '../shared/api.js';
 import {answerOf, button, field, fill, h} from '../shared/dom.js';
@@ -10,7 +10,7 @@ import {photoOrNull, picturesOf} from './dish-photos.js';
 import {plain} from './matching.js';
 import {PICTURE_TYPES} from './upload.js';
 
-const BUSY = {waiting: 'Waiting', sending: 'Sending…', giving: 'Saving…'};
+const BUSY = {waiting: 'Waiting', sending: 'Uploading…', giving: 'Saving…'};
 
 export async function photosView({argument: id, leaving}) {
   const batch = batchOf(id);
@@ -19,8 +19,8 @@ export async function photosView({argument: id, leaving}) {
   const chooser = field('Choose photos', {type: 'file', id: 'photo-files', multiple: true, accept: PICTURE_TYPES, onchange: ({target}) => {
     batch.add([...target.files]);
     target.value = '';
-  }}, 'As many as you like, as JPEG, PNG or WebP. A file with the name of a dish, such as leek-pie.jpg, goes to that dish.');
-  const bar = h('progress', {'aria-label': 'Photos sent'});
+  }}, 'Choose as many JPEG, PNG or WebP files as you like. A file named after a dish, such as leek-pie.jpg, is added to that dish automatically.');
+  const bar = h('progress', {'aria-label': 'Photos uploaded'});
   const summary = h('p', {id: 'photo-summary', role: 'status'});
   const list = h('ul', {class: 'plain photo-list'});
   const rows = new Map();
@@ -37,7 +37,7 @@ export async function photosView({argument: id, leaving}) {
   batch.entries.forEach(batch.listener);
   return [
     h('h1', {}, 'Add photos'),
-    h('p', {class: 'soft'}, 'We turn each photo upright, make it small, and remove where it was taken. Customers see it as soon as it has its dish.'),
+    h('p', {class: 'soft'}, 'We rotate and resize each photo, and remove its location data. Customers see it as soon as it is assigned to a dish.'),
     h('div', {class: 'panel photo-choice'}, chooser, bar, summary), list,
     h('p', {}, h('a', {href: address('menu', id)}, 'Back to the menu')),
   ];
@@ -47,7 +47,7 @@ function summaryOf(batch) {
   const busy = batch.count('waiting', 'sending');
   const [given, loose, failed] = ['given', 'loose', 'failed'].map(state => batch.count(state));
   return [
-    busy > 0 && `Sending ${batch.entries.length - busy + 1} of ${batch.entries.length}. Keep this tab open.`,
+    busy > 0 && `Uploading ${batch.entries.length - busy + 1} of ${batch.entries.length}. Keep this tab open.`,
     given > 0 && `${plural(given, 'photo is', 'photos are')} on the menu.`,
     loose > 0 && `${plural(loose, 'photo needs', 'photos need')} a dish.`,
     failed > 0 && `${plural(failed, 'file has', 'files have')} failed.`,
@@ -70,7 +70,7 @@ function draw(row, entry, batch, fallback) {
   hadFocus && row.focus({preventScroll: true});
 }
 
-const wordsFor = ({state, dish}) => BUSY[state] ?? {failed: 'Not sent', loose: 'Which dish is this?'}[state] ?? dish.name;
+const wordsFor = ({state, dish}) => BUSY[state] ?? {failed: 'Upload failed', loose: 'Which dish is this?'}[state] ?? dish.name;
 
 function actionsFor(entry, batch) {
   const action = (name, label, work, kind = 'quiet') =>
@@ -79,17 +79,17 @@ function actionsFor(entry, batch) {
     const dish = await chosenDish(entry, batch);
     dish && await batch.give(entry, dish);
   };
-  const drop = action('drop', 'Leave out', () => batch.leaveOut(entry));
+  const drop = action('drop', 'Skip', () => batch.leaveOut(entry));
   if (entry.state === 'failed') {
     return [action('again', 'Try again', () => batch.send(entry), ''), drop];
   }
   if (entry.state === 'given') {
-    return action('choose', 'Another dish', choose);
+    return action('choose', 'Change dish', choose);
   }
   const {suggested} = entry;
-  const verb = suggested && photoOrNull(batch.pictures.get(suggested.id)) ? 'Replace the photo of' : 'Give it to';
+  const verb = suggested && photoOrNull(batch.pictures.get(suggested.id)) ? 'Replace the photo of' : 'Use for';
   return [suggested && action('suggested', `${verb} ${suggested.name}`, () => batch.give(entry, suggested), 'main'),
-    action('choose', 'Choose the dish', choose, suggested ? 'quiet' : 'main'), drop];
+    action('choose', 'Choose dish', choose, suggested ? 'quiet' : 'main'), drop];
 }
 
 /** Dishes without a photo come first, so that the next one is near the top. */
@@ -99,14 +99,14 @@ async function chosenDish(entry, {dishes, pictures}) {
   const list = h('ul', {class: 'plain dish-choices'});
   const show = typed => {
     const found = sorted.filter(dish => plain(dish.category + dish.name).includes(plain(typed)));
-    fill(list, found.length === 0 ? h('li', {}, 'No such dish is on your menu. Add it there, and come back.') : found.map(dish =>
+    fill(list, found.length === 0 ? h('li', {}, 'No matching dish. Add it to your menu first, then come back.') : found.map(dish =>
       h('li', {}, h('button', {type: 'button', class: 'quiet', 'data-choice': dish.id, onclick: () => dialog.close(`dish ${dish.id}`)}, h('span', {}, dish.name, ' ',
         h('span', {class: 'soft small'}, dish.category, !dish.onMenu && ' · off the menu', has(dish) && ' · replaces its photo'))))));
   };
   const dialog = h('dialog', {'aria-labelledby': 'which-dish'},
     h('div', {class: 'photo-asked'}, picture(entry.picture, 'small'), h('h2', {id: 'which-dish'}, 'Which dish is this?'),
       h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('')}, 'Cancel')),
-    field('Search the dishes', {type: 'search', id: 'dish-search', autocomplete: 'off', oninput: ({target}) => show(target.value)}), list);
+    field('Search dishes', {type: 'search', id: 'dish-search', autocomplete: 'off', oninput: ({target}) => show(target.value)}), list);
   show('');
   const answer = await answerOf(dialog);
   return dishes.find(dish => answer === `dish ${dish.id}`);

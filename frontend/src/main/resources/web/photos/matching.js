@@ -1,4 +1,4 @@
-// Finds the dish that a file's name means.
+// Matches a photo's file name to a dish.
 
 /** Without case, accents and punctuation, which people leave out of file names. */
 export const plain = text => text.normalize('NFKD').toLowerCase().replace(/[\u0300-\u036f]/g, '').replace(/&/g, 'and').replace(/[^\p{L}\p{N}\p{M}]/gu, '');

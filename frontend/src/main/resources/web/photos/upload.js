@@ -1,4 +1,4 @@
-// Sends a photo to the front end, and the field in which somebody chooses one.
+// Uploads a photo to the front end, and provides the form field for choosing one.
 
 import {ask, Problem} from '../shared/api.js';
 import {button, field, fill, h} from '../shared/dom.js';
@@ -15,7 +15,7 @@ const SEND_MILLIS = 600_000;
 export async function uploadPhoto(restaurantId, file) {
   if (file.size > MEGABYTES_MAX * 2 ** 20) {
     // The front end would say the same, but only after the phone has sent it all.
-    throw new Problem('BODY_TOO_LARGE', `The file has more than ${MEGABYTES_MAX} MB. Choose a smaller size, and send that.`, {retryable: false});
+    throw new Problem('BODY_TOO_LARGE', `The file is larger than ${MEGABYTES_MAX} MB. Choose a smaller one.`, {retryable: false});
   }
   // Otherwise a file that has been moved would look like a lost connection.
   await file.slice(0, 1).arrayBuffer().catch(() => {
@@ -45,7 +45,7 @@ export function photoField({restaurantId, label, picture = null, onChange, hint 
   function show(shown) {
     element.picture = shown;
     remove.hidden = !shown;
-    fill(preview, shown && h('img', {src: pictureUrl(shown, 'medium'), alt: `${label}, as it is now`, height: 120}));
+    fill(preview, shown && h('img', {src: pictureUrl(shown, 'medium'), alt: `Current image: ${label}`, height: 120}));
   }
 
   // One after the other, so that the last choice wins.
@@ -70,7 +70,7 @@ export function photoField({restaurantId, label, picture = null, onChange, hint 
     // Emptied, so that the same file can be chosen again after a failure.
     chooser.input.value = '';
     if (file) {
-      change(() => uploadPhoto(restaurantId, file), `Sending ${file.name}…`, `${file.name} has arrived.`);
+      change(() => uploadPhoto(restaurantId, file), `Uploading ${file.name}…`, `${file.name} uploaded.`);
     }
   });
   show(picture);

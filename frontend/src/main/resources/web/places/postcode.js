@@ -1,4 +1,4 @@
-// The start view: asks for a postcode and completes it.
+// The home page, which asks for a postcode and suggests completions.
 
 import {get, withQuery} from '../shared/api.js';
 import {button, field, h, submitted} from '../shared/dom.js';
@@ -11,9 +11,9 @@ const TYPING_MILLIS = 200;
 const SUGGESTED_MAX = 8;
 const DRAWINGS = ['pizza', 'ramen', 'burger', 'tacos', 'curry', 'sushi'];
 const STEPS = [
-  ['search', 'Find a kitchen', 'See who cooks near you, and what delivery costs.'],
+  ['search', 'Find a restaurant', 'See who cooks near you, and what delivery costs.'],
   ['basket', 'Choose your dishes', 'You can order without an account.'],
-  ['bike', 'Follow your order', 'See each step, from the kitchen to you.'],
+  ['bike', 'Track your order', 'See each step, from the kitchen to you.'],
 ];
 
 export async function startView() {

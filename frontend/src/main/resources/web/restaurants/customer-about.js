@@ -1,4 +1,4 @@
-// What stands below a shop's dishes: the restaurant's own words, its hours, its address and its reviews.
+// The section below a shop's menu: the restaurant's description, opening hours, address and reviews.
 
 import {orderDays} from '../orders/checkout-time.js';
 import {reviewList} from '../reviews/review.js';

@@ -1,4 +1,5 @@
-// The basket on a shop's page: a panel beside the dishes, a bar at the bottom of a phone, and a number on each dish in it.
+// The basket on a shop's page: a panel beside the menu, a bottom bar on phones, and a quantity badge on each dish in the
+// basket.
 
 import {askFacts, lineList} from '../orders/basket-lines.js';
 import {basketCount, basketNow, basketPence, onBasket} from '../orders/basket.js';
@@ -16,18 +17,18 @@ export function showBasket(root, restaurant, leaving) {
     const basket = basketNow();
     const isHere = basket?.restaurantId === restaurant.id;
     const missing = isHere && delivers(terms) ? terms.minimumOrderPence - basketPence(basket) : 0;
-    const hint = () => missing > 0 && h('p', {class: 'small'}, `Add ${money(missing)} to get a delivery.`);
+    const hint = () => missing > 0 && h('p', {class: 'small'}, `Spend ${money(missing)} more for delivery.`);
     const title = !basket || isHere ? 'Basket' : `Basket from ${basket.restaurantName}`;
     fill(root.querySelector('.basket'), h('h2', {tabindex: -1}, title), !basket ? empty('basket', 'Your basket is empty.') : [
       lineList(basket, () => {}),
-      h('p', {class: 'row'}, h('strong', {}, 'Dishes'), h('strong', {}, money(basketPence(basket)))),
+      h('p', {class: 'row'}, h('strong', {}, 'Subtotal'), h('strong', {}, money(basketPence(basket)))),
       hint(),
       h('p', {class: 'actions'}, h('a', {href: address('checkout'), class: 'button main', id: 'to-checkout'}, 'Checkout')),
     ]);
     root.querySelector('.basket').classList.toggle('unfilled', !basket);
     bar.hidden = !basket;
     fill(bar, basket && [isHere ? hint() : h('p', {class: 'small'}, title), h('a', {href: address('checkout'), class: 'button main'},
-      h('span', {'data-icon': 'basket'}, h('span', {class: 'unseen'}, 'Dishes: '), basketCount()), h('span', {}, 'Checkout'), h('span', {}, money(basketPence(basket))))]);
+      h('span', {'data-icon': 'basket'}, h('span', {class: 'unseen'}, 'Items: '), basketCount()), h('span', {}, 'Checkout'), h('span', {}, money(basketPence(basket))))]);
     count(root, isHere ? basket.lines : []);
   };
   onBasket(() => {

@@ -1,4 +1,4 @@
-// The search of a menu, and its filters for diets and allergens. They hide dishes, and say how many and why.
+// The menu's search box and its dietary and allergen filters. They hide dishes, and report how many are hidden and why.
 
 import {ALLERGENS, DIETS, needs} from '../shared/dish-facts.js';
 import {answerOf, fill, h, setOrRemove} from '../shared/dom.js';
@@ -26,7 +26,7 @@ export class MenuFilters {
   /** Shows the dialog. Each tick takes effect at once. */
   async choose() {
     const done = h('button', {type: 'button', class: 'main', id: 'filters-done', onclick: () => dialog.close()});
-    const label = () => (done.textContent = this.shown ? `Show ${plural(this.shown, 'dish', 'dishes')}` : 'No dish suits');
+    const label = () => (done.textContent = this.shown ? `Show ${plural(this.shown, 'dish', 'dishes')}` : 'No matching dishes');
     const boxes = (names, chosen) => h('div', {class: 'needs'}, names.map(name => h('label', {class: 'chip'},
       h('input', {type: 'checkbox', value: name, checked: chosen.has(name), onchange: event => {
         chosen[event.target.checked ? 'add' : 'delete'](name);
@@ -36,8 +36,8 @@ export class MenuFilters {
     const dialog = h('dialog', {class: 'sheet', 'aria-labelledby': 'filters'},
       h('h2', {id: 'filters'}, 'Diet and allergies'),
       h('fieldset', {}, h('legend', {}, 'Show only'), boxes(DIETS, needs.diets)),
-      h('fieldset', {}, h('legend', {}, 'Leave out dishes with'), boxes(ALLERGENS, needs.avoided),
-        h('p', {class: 'hint'}, 'Dishes that do not state their allergens are left out too. Ask the restaurant about traces.')),
+      h('fieldset', {}, h('legend', {}, 'Hide dishes containing'), boxes(ALLERGENS, needs.avoided),
+        h('p', {class: 'hint'}, 'Dishes with no allergen information are also hidden. Ask the restaurant about traces.')),
       h('p', {class: 'actions'}, done));
     label();
     await answerOf(dialog);
@@ -82,7 +82,7 @@ export class MenuFilters {
     const isNear = match === findsNearly;
     fill(this.root.querySelector('#shown'), all > 0 && (reasons.length > 0 || isNear) && [
       h('p', {}, !match && h('strong', {}, `Nothing found for ${sought}.`),
-        isNear && h('strong', {}, `No exact match for ${sought}. Showing near spellings. `),
+        isNear && h('strong', {}, `No exact match for ${sought}. Showing similar results. `),
         match && reasons.length > 0 ? [h('strong', {}, `${all - this.shown} of ${plural(all, 'dish', 'dishes')} hidden: `),
           `${reasons.map(why => `${why.count} ${why.count === 1 ? why.one : why.many}`).join('; ')}.`] : null),
       // Two buttons, so that nobody loses the filter for an allergy together with a search.

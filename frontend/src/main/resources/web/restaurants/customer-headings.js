@@ -1,4 +1,4 @@
-// The row of a menu's headings. It stays in view, marks the heading that is being read, and jumps to the others.
+// The sticky row of menu categories. It highlights the category in view, and scrolls to a category when it is tapped.
 
 /** A section counts as being read when its top is this near the row. */
 const NEAR_PIXELS = 24;

@@ -1,9 +1,10 @@
-// Which dishes and choices suit a customer's needs: {diets, avoided}, two sets. What nobody has stated suits no need.
+// Decides which dishes and choices match a customer's filters: {diets, avoided}, two sets. Missing dietary or allergen
+// information never counts as a match.
 
 import {allergensOf, suitsDiet} from '../shared/dish-facts.js';
 import {isSameFood} from './customer-sizes.js';
 
-const BY_CHOICES = {one: 'has too few choices that are stated to suit you', many: 'have too few choices that are stated to suit you'};
+const BY_CHOICES = {one: 'has too few options marked as suitable', many: 'have too few options marked as suitable'};
 
 /** Why a dish does not suit, in words for one dish and for many; null if it can be ordered so that it does. */
 export function againstDish(dish, needs) {
@@ -21,7 +22,7 @@ function against(diet, allergens, {diets, avoided}) {
     return {one: `contains ${named}`, many: `contain ${named}`};
   }
   if (avoided.size > 0 && !allergens) {
-    return {one: 'does not state its allergens', many: 'do not state their allergens'};
+    return {one: 'has no allergen information', many: 'have no allergen information'};
   }
   if ([...diets].some(wanted => !suitsDiet(diet, wanted))) {
     const named = [...diets].sort().join(' and ');

@@ -1,4 +1,5 @@
-// Restaurants around a postcode, and the favourite ones. The filters are part of the address, so the back button undoes them.
+// The list of restaurants near a postcode, and the list of favourites. The filters are part of the URL, so the back button
+// undoes them.
 
 import {postcodeForm, rememberPostcode, suggested} from '../places/postcode.js';
 import {caller, get, put, remove, withQuery} from '../shared/api.js';
@@ -10,7 +11,7 @@ import {address, go} from '../shared/router.js';
 import {empty, failed} from '../shared/states.js';
 import {read} from '../shared/store.js';
 
-const SORTS = [['', 'Nearest first'], ['rating', 'Best rated first'], ['fee', 'Cheapest delivery first']];
+const SORTS = [['', 'Nearest first'], ['rating', 'Top rated first'], ['fee', 'Cheapest delivery first']];
 const PAGE = 24;
 /** For the tiles of restaurants that have chosen no colour. */
 const TILES = ['#c8553d', '#d98e32', '#5b8c5a', '#3d7f8c', '#8f4d7e', '#a8683c'];
@@ -37,8 +38,8 @@ export async function restaurantsView({query, again, leaving}) {
     rememberPostcode(asked.postcode);
   }
   return [
-    h('div', {class: 'around'}, h('h1', {}, `Restaurants around ${tidyPostcode(asked.postcode)}`),
-      h('a', {href: '#/', class: 'chip', 'data-icon': 'pin', 'aria-label': 'Change the postcode'}, 'Change')),
+    h('div', {class: 'around'}, h('h1', {}, `Restaurants near ${tidyPostcode(asked.postcode)}`),
+      h('a', {href: '#/', class: 'chip', 'data-icon': 'pin', 'aria-label': 'Change postcode'}, 'Change')),
     filters(asked),
     h('p', {role: 'status', id: 'found', class: page.items.length > 0 ? 'soft small' : 'nothing'}, summary(page, asked)),
     origin(page),
@@ -80,9 +81,9 @@ function nothing(asked, elsewhere) {
   }
   return h('section', {class: 'panel next', 'aria-label': 'What to do next'},
     elsewhere && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'elsewhere', href: address('restaurants', '', {postcode: elsewhere.postcode})},
-      `See the demo's restaurants in ${elsewhere.name}`)),
-    h('p', {}, 'Try another postcode, such as that of your work or the next town.'), postcodeForm(''),
-    h('p', {}, 'Do you run a restaurant here? ', h('a', {href: '/kitchen'}, 'Open it on Grapevine'), '.'));
+      `See the demo restaurants in ${elsewhere.name}`)),
+    h('p', {}, 'Try another postcode, such as your work address or a nearby town.'), postcodeForm(''),
+    h('p', {}, 'Do you run a restaurant here? ', h('a', {href: '/kitchen'}, 'Add it to Grapevine'), '.'));
 }
 
 /** A warning if the list may be incomplete. */
@@ -110,7 +111,7 @@ function filters(asked) {
 
 function cuisineChips(asked, choose) {
   const chip = ({kind, cover}) => h('button', {type: 'button', class: 'chip', id: `cuisine-${kind}`, 'aria-pressed': String(kind === asked.cuisine),
-    onclick: () => choose(kind === asked.cuisine ? '' : kind)}, picture(cover, 'small'), kind ? word(kind) : 'Everything');
+    onclick: () => choose(kind === asked.cuisine ? '' : kind)}, picture(cover, 'small'), kind ? word(kind) : 'All');
   const row = h('div', {class: 'chips cuisines', role: 'group', 'aria-label': 'Cuisine'}, [{kind: ''}, ...cuisines.get(asked.postcode) ?? []].map(chip));
   // Each choice makes a new row, which would otherwise hide the chosen chip.
   requestAnimationFrame(() => row.querySelector('[aria-pressed=true]')?.scrollIntoView({block: 'nearest', inline: 'center'}));
@@ -158,7 +159,7 @@ export const minutes = ({etaMinutes, distanceMetres}) => `${etaMinutes.join('–
 /** Older replica managers do not say how the food gets to the customer: then it is delivered. */
 export const delivers = ({services}) => services?.includes('DELIVERY') ?? true;
 
-const SOURCES = {osm: 'Real place, demo menu', catalogue: 'Invented restaurant'};
+const SOURCES = {osm: 'Real place, demo menu', catalogue: 'Fictional restaurant'};
 
 export function tags(restaurant) {
   return h('p', {class: 'tags'},
@@ -166,7 +167,7 @@ export function tags(restaurant) {
     SOURCES[restaurant.source] && h('span', {class: 'tag'}, SOURCES[restaurant.source]),
     restaurant.services?.length === 1 && delivers(restaurant) && h('span', {class: 'tag'}, 'Delivery only'),
     restaurant.fetchedAt && h('span', {class: 'tag'}, `Found ${when(restaurant.fetchedAt)}`),
-    restaurant.hygiene && h('span', {class: 'tag'}, `Hygiene ${restaurant.hygiene.value}`),
+    restaurant.hygiene && h('span', {class: 'tag'}, `Hygiene rating ${restaurant.hygiene.value}`),
     restaurant.degraded && h('span', {class: 'tag warn'}, 'May be out of date'));
 }
 
@@ -229,7 +230,7 @@ export async function favouritesView() {
   return [
     h('h1', {}, 'Favourites'),
     favourites.items.length === 0
-      ? empty('heart', 'None yet', 'Press the heart next to a restaurant to add it.', h('a', {href: '#/', class: 'button main'}, 'Find a restaurant'))
+      ? empty('heart', 'No favourites yet', 'Tap the heart next to a restaurant to add it.', h('a', {href: '#/', class: 'button main'}, 'Find a restaurant'))
       : h('ul', {class: 'plain cards'}, favourites.items.map(restaurant => card(restaurant, read('postcode', ''), ids))),
   ];
 }

@@ -1,5 +1,5 @@
-// Tells sizes from other choices, as Sizes.java does for quotes; MenuFiltersTest compares them. What is stated of a dish
-// holds for each of its sizes.
+// Distinguishes sizes from other choices, as Sizes.java does for quotes; MenuFiltersTest checks that the two agree. A dish's
+// dietary and allergen information applies to all its sizes.
 
 import {wordsOf} from '../shared/search-words.js';
 

@@ -1,4 +1,4 @@
-// The dialog of a dish: its photo, what it contains, and its choices.
+// The dialog for one dish: its photo, allergens and options.
 
 import {added, allergensOf, aloneHint, askBy, facts} from '../shared/dish-facts.js';
 import {answerOf, h, notice, submitted} from '../shared/dom.js';
@@ -40,7 +40,7 @@ export async function dishDialog(dish, {phone, photo, isSoldOut = false, against
   aloneHint(dish),
   dish.options.map(option => optionChoices(`${id}-${option.id}`, dish, option, chosen.get(option.id), sum, against)),
   h('div', {class: 'actions'}, wrong,
-    !isSoldOut && h('span', {class: 'field amount'}, step(-1, 'minus', 'One less'), quantity, step(1, 'plus', 'One more')),
+    !isSoldOut && h('span', {class: 'field amount'}, step(-1, 'minus', 'Remove one'), quantity, step(1, 'plus', 'Add one')),
     h('button', {type: 'submit', class: 'main', disabled: isSoldOut}, isSoldOut ? 'Sold out' : ['Add for ', total]))));
   // A click above the dialog arrives at the dialog itself.
   dialog.addEventListener('click', event => event.target === dialog && event.clientY < dialog.getBoundingClientRect().top && dialog.close());
@@ -77,7 +77,7 @@ function optionChoices(id, dish, option, chosen, changed, against) {
   return h('fieldset', {id}, h('legend', {}, option.name, ' ', h('span', {class: 'soft small'}, rule(option))),
     option.choices.map((choice, index) => h('label', {class: 'choice'}, boxes[index], h('span', {}, choice.name,
       choice.pricePence > 0 && h('span', {class: 'soft'}, ` + ${money(choice.pricePence)}`), ' ', added(dish, choice),
-      against(option, choice) && h('span', {class: 'facts small ruled-out'}, `Left out by your filters: it ${against(option, choice)}`)))));
+      against(option, choice) && h('span', {class: 'facts small ruled-out'}, `Excluded by your filters: it ${against(option, choice)}`)))));
 }
 
 function rule({min, max}) {

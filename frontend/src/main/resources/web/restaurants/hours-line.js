@@ -1,4 +1,4 @@
-// One field for the opening hours of a week. Below it stands how the API reads what was typed.
+// A single text field for a week's opening hours, with a preview of how the API parses the text.
 
 import {ask} from '../shared/api.js';
 import {field, fill, h} from '../shared/dom.js';
@@ -9,7 +9,7 @@ const TYPING_MILLIS = 400;
 /** A field as in dom.js. Its value can be sent as `hours`. */
 export function hoursLine(line = '') {
   const element = field('Days and hours', {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'},
-    'Like “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” or “Mon-Fri 12-2, 5-10; Sat 12-11”. Days that you leave out are closed.');
+    'For example, “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” or “Mon-Fri 12-2, 5-10; Sat 12-11”. You are closed on any days you leave out.');
   // The table is always there, so that the button below does not move under a finger.
   const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'}, table(null));
   let timer = null;
@@ -31,7 +31,7 @@ export function hoursLine(line = '') {
   return element;
 }
 
-const table = hours => h('table', {}, h('caption', {class: 'hint'}, 'Read like this, in UK time'),
+const table = hours => h('table', {}, h('caption', {class: 'hint'}, 'Preview (UK time)'),
   h('tbody', {}, Object.entries(DAYS).map(([day, name]) =>
     h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours ? hours[day].map(spoken).join(', ') || 'closed' : '–')))));
 

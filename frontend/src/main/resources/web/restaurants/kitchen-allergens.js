@@ -1,4 +1,4 @@
-// The question about the allergens of a dish or a choice. It has three answers, and none is given unless somebody says so.
+// The allergen and diet fields for a dish or a choice. Allergens are "not stated" (the default), "none" or a list.
 
 import {ALLERGENS, DIETS} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
@@ -31,7 +31,7 @@ export function allergenQuestion(now, {legend, none, some}) {
     const chosen = element.querySelector('input[type=radio]:checked').value;
     const ticked = boxes.filter(each => each.input.checked).map(each => each.input.value);
     if (chosen === 'some' && ticked.length === 0) {
-      wrong.textContent = 'Tick at least one, or choose another answer.';
+      wrong.textContent = 'Tick at least one, or choose a different answer.';
       element.closest('details')?.setAttribute('open', '');
       boxes[0].input.focus();
       return null;

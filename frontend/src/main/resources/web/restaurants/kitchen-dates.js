@@ -1,4 +1,4 @@
-// Dates with hours of their own, such as Christmas, and how long before closing the last orders are taken.
+// The form for special opening hours on dates such as Christmas, and for the last-orders cut-off before closing.
 
 import {affected} from '../orders/kitchen-affected.js';
 import {get, put} from '../shared/api.js';
@@ -13,7 +13,7 @@ export async function datesView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/hours`;
   const hours = await get(path, {signal: leaving});
   const dates = growing({id: 'dates', what: 'date', values: comingOf(hours.dates ?? {}), make: dateRow, max: DATES_MAX});
-  const last = field('Last orders, in minutes before closing', {id: 'last-orders', type: 'number', min: 0, max: 240, inputmode: 'numeric',
+  const last = field('Last orders (minutes before closing)', {id: 'last-orders', type: 'number', min: 0, max: 240, inputmode: 'numeric',
     required: true, value: String(hours.lastOrdersMinutes ?? 0)});
   return saving({
     id: 'special', label: 'Save dates and last orders',
@@ -25,9 +25,9 @@ export async function datesView({argument: id, leaving}) {
       const now = await put(path, {hours: week, ...wanted});
       // Shows how the typed hours were understood.
       dates.rows().forEach(row => (row.hours.input.value = written(now.dates[row.read()[0]])));
-      return ['Saved. On these dates, these hours apply instead of the week’s.', affected(now)];
+      return ['Saved. These hours replace your regular hours on those dates.', affected(now)];
     },
-  }, h('h2', {}, 'Dates with other hours'), h('p', {class: 'hint'}, 'For 25 December: closed. For 26 December: 12:00-16:00.'), dates, last);
+  }, h('h2', {}, 'Special opening hours'), h('p', {class: 'hint'}, 'For example, “closed” on 25 December and “12:00-16:00” on 26 December.'), dates, last);
 }
 
 /** The dates that are not past, the next one first. Yesterday counts, because its hours can end after midnight. */

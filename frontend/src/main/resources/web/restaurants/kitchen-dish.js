@@ -1,4 +1,4 @@
-// One dish: everything that customers read about it, and what they can choose.
+// The form for adding or editing a dish, including its photo, allergens and options.
 
 import {photoOrNull, picturesOf, setDishPhoto} from '../photos/dish-photos.js';
 import {photoField} from '../photos/upload.js';
@@ -25,11 +25,11 @@ export async function dishView({argument: id, query, leaving}) {
   // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
   let dishId = wanted;
   return [
-    h('h1', {}, wanted ? dish.name : 'A new dish'),
+    h('h1', {}, wanted ? dish.name : 'New dish'),
     form(dish, new Set(all.items.map(each => each.category)), photo, async (edited, key) => {
       if (!await photo.settled) {
         photo.settled = Promise.resolve(true);
-        throw new Error('The photo has not arrived, so nothing was saved. Choose another one, or save again without it.');
+        throw new Error('The photo failed to upload, so nothing was saved. Choose a different one, or save again without it.');
       }
       if (dishId) {
         await put(`${path}/${encodeURIComponent(dishId)}`, edited, wanted ? {key} : {});
@@ -47,17 +47,17 @@ export async function dishView({argument: id, query, leaving}) {
 
 function form(dish, headings, photo, save) {
   const name = field('Name', {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
-  const heading = field('Heading on the menu', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
+  const heading = field('Menu category', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
     'Such as Starters or Pizza.');
   const known = h('datalist', {id: 'headings'}, [...headings].map(value => h('option', {value})));
-  const price = field('Price in pounds', {id: 'dish-price', ...pounds(dish.pricePence)});
+  const price = field('Price (£)', {id: 'dish-price', ...pounds(dish.pricePence)});
   const description = field('Description (optional)', {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
-  const diet = dietQuestion(dish.diet, 'It suits');
+  const diet = dietQuestion(dish.diet, 'Suitable for');
   const allergens = allergenQuestion(allergensOf(dish),
-    {legend: 'Allergens', none: 'None of the fourteen', some: 'It contains these:'});
+    {legend: 'Allergens', none: 'None of the 14 allergens', some: 'Contains:'});
   const options = optionsEditor(dish.options);
   return saving({
-    id: 'dish', label: 'Save the dish', save,
+    id: 'dish', label: 'Save dish', save,
     fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description}),
     read() {
       const stated = allergens.read();

@@ -1,4 +1,4 @@
-// Who is offered a restaurant's deliveries.
+// The setting for who is offered a restaurant's deliveries: its own drivers, public couriers, or both.
 
 import {get, put} from '../shared/api.js';
 import {h, notice} from '../shared/dom.js';
@@ -9,8 +9,8 @@ import {saving} from './kitchen-form.js';
 const PATIENCE_MILLIS = 3_000;
 const CHOICES = [
   ['OWN', 'Only our own drivers'],
-  ['OWN_FIRST', 'Our own drivers first; public couriers too if nobody has it 15 minutes after it came in'],
-  ['PUBLIC', 'Public couriers and our own drivers, whoever is first'],
+  ['OWN_FIRST', 'Our own drivers first, then public couriers if the order is still unassigned after 15 minutes'],
+  ['PUBLIC', 'Public couriers and our own drivers, first come, first served'],
 ];
 
 /** The choice, with read(): the body that saves it. */
@@ -32,13 +32,13 @@ export async function driversChoice({argument: id, leaving}) {
   }
   const choices = driversField(drivers);
   return saving({
-    id: 'drivers', label: 'Save who delivers',
+    id: 'drivers', label: 'Save driver settings',
     read: choices.read,
     save: async (wanted, key) => {
       await put(path, wanted, {key});
       return 'Saved. This applies to new orders.';
     },
   }, h('h2', {}, 'Who delivers'), choices,
-  h('p', {class: 'hint'}, 'You can always hand an order to one of your drivers, or take it out yourself. ',
+  h('p', {class: 'hint'}, 'You can always assign an order to one of your drivers or deliver it yourself. ',
     may('OWN', id) && h('a', {href: address('staff', id)}, 'Invite drivers')));
 }

@@ -1,4 +1,4 @@
-// Parts of the forms with which owners run their restaurant.
+// Shared building blocks for settings forms: a form that saves safely, a list of editable rows, and a checkbox.
 
 import {newKey} from '../shared/api.js';
 import {button, complaint, fill, h, notice, submitted} from '../shared/dom.js';

@@ -1,4 +1,4 @@
-// When a restaurant takes orders: its opening hours and pauses.
+// The forms for a restaurant's opening hours, pausing orders, and the order limit per 15 minutes.
 
 import {affected} from '../orders/kitchen-affected.js';
 import {get, put} from '../shared/api.js';
@@ -19,24 +19,24 @@ export async function hoursView({argument: id, leaving}) {
 
 /** How many orders the kitchen can cook in a quarter of an hour. */
 function limit(path, {perQuarter}) {
-  const most = field('Orders for each quarter of an hour', {id: 'per-quarter', type: 'number', min: 0, max: 1000, value: perQuarter ?? '', inputmode: 'numeric'},
-    'Leave it empty for no limit.');
+  const most = field('Maximum orders per 15 minutes', {id: 'per-quarter', type: 'number', min: 0, max: 1000, value: perQuarter ?? '', inputmode: 'numeric'},
+    'Leave blank for no limit.');
   return saving({
-    id: 'limit', label: 'Save the limit',
+    id: 'limit', label: 'Save limit',
     fields: () => ({'/perQuarter': most}),
     read: () => ({perQuarter: most.input.value === '' ? null : Number(most.input.value)}),
     save: async wanted => {
       await put(path, wanted);
-      return wanted.perQuarter === null ? 'Saved. There is no limit.' : 'Saved. New orders get the next quarter that has a place.';
+      return wanted.perQuarter === null ? 'Saved. There is no limit.' : 'Saved. New orders get the next available 15-minute slot.';
     },
-  }, h('h2', {}, 'How much you can cook'), most);
+  }, h('h2', {}, 'Kitchen capacity'), most);
 }
 
 /** For cooks, who may pause but not change the hours. */
 export async function pauseView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/pause`;
   return [h('h1', {}, 'Opening hours'), pausing(path, await get(path, {signal: leaving})),
-    h('p', {class: 'soft'}, 'The owner and the managers change the hours.')];
+    h('p', {class: 'soft'}, 'Only the owner and managers can change the opening hours.')];
 }
 
 function pausing(path, first) {
@@ -44,7 +44,7 @@ function pausing(path, first) {
   const said = h('div', {'aria-live': 'assertive'});
   const show = pause => {
     const isPaused = pause.until && Date.parse(pause.until) > Date.now();
-    state.textContent = isPaused ? `Paused until ${when(pause.until)}.` : 'Not paused: you get orders while you are open.';
+    state.textContent = isPaused ? `Paused until ${when(pause.until)}.` : 'Not paused: you are taking orders during opening hours.';
     resume.disabled = !isPaused;
   };
   const set = until => trying(said, async () => {
@@ -53,7 +53,7 @@ function pausing(path, first) {
     fill(said, affected(now));
   });
   const later = hours => new Date(Date.now() + hours * HOUR_MILLIS).toISOString();
-  const resume = button('Take orders again', () => set(null), {class: 'main', id: 'resume'});
+  const resume = button('Resume orders', () => set(null), {class: 'main', id: 'resume'});
   show(first);
   return h('section', {class: 'panel', 'aria-labelledby': 'pause-title'}, h('h2', {id: 'pause-title'}, 'Pause'), state, said,
     h('p', {class: 'actions'},
@@ -68,9 +68,9 @@ export const written = spans => spans.map(([from, to]) => `${from}-${to}`).join(
 function week(path, {hours, line}) {
   const typed = hoursLine(Object.values(hours).flat().length > 0 ? line : '');
   return saving({
-    id: 'hours', label: 'Save the week',
+    id: 'hours', label: 'Save hours',
     fields: () => ({'/hours': typed}),
     read: () => ({hours: typed.input.value}),
     save: async wanted => ['Saved. These hours apply from now on.', affected(await put(path, wanted))],
-  }, h('h2', {}, 'The week'), typed);
+  }, h('h2', {}, 'Regular hours'), typed);
 }

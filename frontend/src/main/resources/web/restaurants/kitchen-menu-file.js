@@ -1,4 +1,4 @@
-// A menu from a file: shows what was understood before anything is saved. Also saves the menu as a file.
+// Imports a menu from a file, with a preview before anything is saved. Also exports the menu as a file.
 
 import {ask, get, post, withQuery} from '../shared/api.js';
 import {facts} from '../shared/dish-facts.js';
@@ -13,8 +13,8 @@ const menuOf = id => `/v1/restaurants/${encodeURIComponent(id)}/menu`;
 export const fileReading = (id, onward, leaving) => new Reading(`${menuOf(id)}/import`, onward, leaving).element;
 
 export async function fileView({argument: id, leaving}) {
-  const onward = h('a', {href: address('menu', id), class: 'button'}, 'To the menu');
-  return [h('h1', {}, 'Menu from a file'), fileReading(id, onward, leaving), asFile(`${menuOf(id)}/export`, id)];
+  const onward = h('a', {href: address('menu', id), class: 'button'}, 'Go to the menu');
+  return [h('h1', {}, 'Import menu'), fileReading(id, onward, leaving), asFile(`${menuOf(id)}/export`, id)];
 }
 
 class Reading {
@@ -30,7 +30,7 @@ class Reading {
     this.file = field('File', {type: 'file', id: 'menu-file',
       onchange: () => this.choose()}, 'From Excel, a till or another ordering service: CSV, Excel (.xlsx) or JSON.');
     this.found = h('div', {id: 'found', 'aria-live': 'polite'});
-    this.element = [h('section', {class: 'panel', 'aria-label': 'Read a file'}, this.file), this.found];
+    this.element = [h('section', {class: 'panel', 'aria-label': 'Import a file'}, this.file), this.found];
   }
 
   async choose() {
@@ -49,7 +49,7 @@ class Reading {
   /** Asks what the API understands. If another file is chosen meanwhile, its answer counts. */
   async look() {
     const turn = ++this.turn;
-    fill(this.found, this.content && progress('Reading the file …'));
+    fill(this.found, this.content && progress('Reading the file…'));
     if (!this.content) {
       return;
     }
@@ -103,7 +103,7 @@ class Reading {
       this.prices = prices;
       return this.look();
     }, {id: `in-${prices}`});
-    return h('fieldset', {}, h('legend', {}, 'Are the prices pounds or pence?'), h('p', {}, refusal('PRICES_AMBIGUOUS')),
+    return h('fieldset', {}, h('legend', {}, 'Are the prices in pounds or pence?'), h('p', {}, refusal('PRICES_AMBIGUOUS')),
       h('p', {class: 'actions'}, answer('pounds', 'Pounds', '(5 is £5.00)'), answer('pence', 'Pence', '(500 is £5.00)')));
   }
 
@@ -111,16 +111,16 @@ class Reading {
     const choice = (value, label) => h('label', {class: 'choice'},
       h('input', {type: 'radio', name: 'missing', value, id: `missing-${value}`, checked: value === 'keep'}), label);
     const missing = h('fieldset', {}, h('legend', {}, 'Dishes on your menu that are not in the file'),
-      choice('keep', 'They stay on the menu'), choice('leave', 'They leave the menu'));
+      choice('keep', 'Keep them on the menu'), choice('leave', 'Take them off the menu'));
     const read = () => ({replace: missing.querySelector('input:checked').value === 'leave'});
     const save = async ({replace}, key) => {
       const done = await post(this.address({replace}), this.content, {key});
       fill(this.found, this.saved(done));
     };
-    const title = h('h2', {}, `${plural(dishes.length, 'dish', 'dishes')} understood`);
+    const title = h('h2', {}, `${plural(dishes.length, 'dish', 'dishes')} found`);
     return dishes.length === 0 ? [title, leftOut(left), notUsed(reading)]
-      : saving({id: 'menu', label: 'Save the menu', read, save}, title, leftOut(left), notUsed(reading), menuTable(dishes),
-        h('p', {}, 'Nothing is saved yet.'), missing);
+      : saving({id: 'menu', label: 'Save menu', read, save}, title, leftOut(left), notUsed(reading), menuTable(dishes),
+        h('p', {}, 'Nothing has been saved yet.'), missing);
   }
 
   saved({added, changed, removed, unchanged, left, reading}) {
@@ -138,9 +138,9 @@ function asFile(path, id) {
     saveAs(file, `menu-${id}.${format}`);
     fill(said);
   }), {id: `save-${format}`});
-  return h('section', {class: 'panel', 'aria-labelledby': 'as-file'}, h('h2', {id: 'as-file'}, 'Save as file'),
-    h('p', {class: 'soft'}, 'To change many dishes at once: save the menu, edit it, and read it again.'), said,
-    h('p', {class: 'actions'}, save('csv', 'Save as CSV'), save('xlsx', 'Save for Excel')));
+  return h('section', {class: 'panel', 'aria-labelledby': 'as-file'}, h('h2', {id: 'as-file'}, 'Export menu'),
+    h('p', {class: 'soft'}, 'To change many dishes at once: export the menu, edit the file, and import it again.'), said,
+    h('p', {class: 'actions'}, save('csv', 'Export as CSV'), save('xlsx', 'Export for Excel')));
 }
 
 const LEFT = {
@@ -150,21 +150,21 @@ const LEFT = {
   PRICE_UNCLEAR: 'its price could not be read',
 };
 const REFUSED = {
-  PRICES_AMBIGUOUS: 'The file has only whole numbers and does not say. Think of the price of one dish, and choose.',
-  NO_PRICE_COLUMN: 'No column with prices was found. Say below which it is, or add one with the heading “Price”.',
+  PRICES_AMBIGUOUS: 'All the prices in the file are whole numbers with no unit. Check the price of one dish, then choose.',
+  NO_PRICE_COLUMN: 'No price column was found. Choose it below, or add one with the heading “Price”.',
   NOT_A_MENU: 'This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.',
-  OTHER_CURRENCY: 'The prices are not in pounds, and nothing is converted. Write them in pounds, with £, and choose the file again.',
-  NO_SUCH_SHEET: 'The file has no such sheet.',
-  NO_SUCH_COLUMN: 'The file has no such column.',
-  ENCODING_UNKNOWN: 'Some letters in the file cannot be read. Save it as UTF-8 or for Excel, and choose it again.',
+  OTHER_CURRENCY: 'The prices are not in pounds, and we do not convert currencies. Enter them in pounds, with £, and choose the file again.',
+  NO_SUCH_SHEET: 'That sheet is not in the file.',
+  NO_SUCH_COLUMN: 'That column is not in the file.',
+  ENCODING_UNKNOWN: 'Some characters in the file cannot be read. Save it as UTF-8 or for Excel, and choose it again.',
   TOO_LARGE: 'The file is too large. Remove pictures and other sheets from it, and choose it again.',
   TOO_MANY_DISHES: 'The file has more dishes than a menu can have. Remove some, and choose it again.',
 };
 const USES = {
-  name: 'Name', price: 'Price', heading: 'Heading', description: 'Description',
-  size: 'Size', diet: 'Diet', allergens: 'Allergens', available: 'On the menu or not',
+  name: 'Name', price: 'Price', heading: 'Category', description: 'Description',
+  size: 'Size', diet: 'Diet', allergens: 'Allergens', available: 'Availability',
 };
-const OTHER_USES = {currency: 'the currency', options: 'options', structure: 'telling the rows apart'};
+const OTHER_USES = {currency: 'the currency', options: 'options', structure: 'row types'};
 const KINDS = {SHEET: 'Sheets', COLUMN: 'Columns', OPTION: 'Modifier sets and choices', PART: 'Parts', EMPTY_COLUMN: 'Empty columns'};
 
 const refusal = reason => REFUSED[reason] ?? 'The file could not be read. Try another format.';
@@ -176,7 +176,7 @@ function menuTable(dishes) {
     h('tbody', {}, dishes.map(dish => {
       const isNew = dish.section !== section;
       section = dish.section;
-      return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? 'Without a heading')), row(dish)];
+      return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? 'No category')), row(dish)];
     })));
 }
 
@@ -191,7 +191,7 @@ const priced = ({name, pricePence}) => pricePence ? `${name} (+ ${money(pricePen
 
 /** The rows that are not on the menu, and why. */
 function leftOut(left) {
-  return left.length > 0 && notice('warn', h('p', {}, `${plural(left.length, 'entry', 'entries')} left out:`),
+  return left.length > 0 && notice('warn', h('p', {}, `${plural(left.length, 'entry', 'entries')} skipped:`),
     h('ul', {id: 'left'}, left.map(({row, name, reason, currency}) =>
       h('li', {}, `${[row && `Row ${row}`, name].filter(Boolean).join(', ') || 'One entry'}: ${why(reason, currency)}.`))));
 }
@@ -221,8 +221,8 @@ function howRead(reading, chooseSheet, chooseColumn) {
     .filter(([, taken]) => taken.length > 0).map(([what, taken]) => `For ${what}: ${taken.map(called).join(', ')}.`);
   return h('section', {class: 'panel', id: 'how-read', 'aria-labelledby': 'how-read-title'},
     h('h2', {id: 'how-read-title'}, 'How the file was read'),
-    form && h('p', {}, `It has the form of ${form}.`),
-    columns.some(column => column.guessed) && notice('warn', h('p', {}, 'Some columns are guesses. Check them before you save.')),
+    form && h('p', {}, `Detected format: ${form}.`),
+    columns.some(column => column.guessed) && notice('warn', h('p', {}, 'Some columns were guessed. Check them before you save.')),
     h('div', {class: 'pair'},
       sheets.length > 1 && select('Sheet', sheets.map(name => [name, name]), sheet, chooseSheet, {id: 'sheet'}),
       columns.length > 0 && Object.keys(USES).map(use => columnFor(use, columns, chooseColumn))),
@@ -240,6 +240,6 @@ function columnFor(use, columns, choose) {
     taken.length > 1 && [now, taken.map(called).join(', ')],
     ...columns.map(column => [String(column.number), called(column)]),
   ].filter(Boolean);
-  const label = taken.some(column => column.guessed) ? `${USES[use]} (a guess)` : USES[use];
+  const label = taken.some(column => column.guessed) ? `${USES[use]} (guessed)` : USES[use];
   return select(label, choices, now, value => choose(use, value), {id: `column-${use}`});
 }

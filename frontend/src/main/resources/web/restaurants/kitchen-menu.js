@@ -1,4 +1,4 @@
-// The dishes of a restaurant: prices, stock, remaining portions and small pictures. The rest of a dish is in kitchen-dish.js.
+// The kitchen's menu table: prices, stock, remaining portions and thumbnails. The full form for a dish is in kitchen-dish.js.
 
 import {batchOf} from '../photos/batch.js';
 import {picturesOf} from '../photos/dish-photos.js';
@@ -26,15 +26,15 @@ export async function menuView({argument: id, leaving}) {
     said, isManager && address('dish', id, {dish: dish.id})));
   return [
     h('h1', {}, 'Menu'),
-    h('p', {class: 'soft'}, 'Changes apply to new orders. Orders that were placed keep their prices.'),
+    h('p', {class: 'soft'}, 'Changes apply to new orders. Existing orders keep their prices.'),
     isManager && h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'New dish'),
-      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file'),
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu'),
       rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, 'Add photos')),
     isManager && unfinished > 0 && notice('warn', h('p', {}, `${plural(unfinished, 'photo is', 'photos are')} not on the menu yet. `,
-      h('a', {href: address('photos', id)}, 'Go on with the photos'))),
+      h('a', {href: address('photos', id)}, 'Continue adding photos'))),
     h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,
-      isManager && dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Read the menu from a file instead.`), said,
-    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or read your menu from a file.')) : h('table', {class: 'dishes'},
+      isManager && dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Import the menu from a file instead.`), said,
+    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or import your menu from a file.')) : h('table', {class: 'dishes'},
       h('thead', {}, h('tr', {}, ['Dish', 'Price', 'In stock', 'Portions left', 'On the menu'].map(name => h('th', {scope: 'col'}, name)))),
       h('tbody', {}, rows)),
   ];
@@ -77,12 +77,12 @@ function row(path, dish, said, editor) {
   const stock = turning(() => now.inStock, 'In stock', 'Sold out', dish.name, isOn =>
     report(said, () => switched({inStock: isOn}), `${dish.name} is ${isOn ? 'in stock' : 'sold out'}.`));
   stock.dataset.stock = dish.id;
-  const tomorrow = button('Out until tomorrow', async () => {
+  const tomorrow = button('Sold out until tomorrow', async () => {
     await report(said, () => switched({inStock: false, until: 'TOMORROW'}), `${dish.name} is sold out until tomorrow's opening.`);
     stock.show();
     // The button is hidden now, and must not take the focus with it.
     stock.focus();
-  }, {class: 'quiet', 'data-tomorrow': dish.id, 'aria-label': `Out until tomorrow: ${dish.name}`});
+  }, {class: 'quiet', 'data-tomorrow': dish.id, 'aria-label': `Sold out until tomorrow: ${dish.name}`});
   const showStock = () => {
     tomorrow.hidden = !now.inStock;
     back.textContent = now.backAt ? `Back ${momentOf(now.backAt)}` : '';

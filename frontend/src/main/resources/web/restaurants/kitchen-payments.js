@@ -1,4 +1,4 @@
-// How a restaurant's customers pay.
+// The form for the payment methods that a restaurant accepts.
 
 import {atTheDoor, playgroundNotice, WAYS} from '../payments/ways.js';
 import {get, put} from '../shared/api.js';
@@ -15,11 +15,11 @@ export function waysField({methods, onlinePossible, whyNotOnline}, mayBeNone = f
   const ticks = Object.entries(WAYS).map(([value, label]) =>
     tick(label, {name: 'ways', value, checked: methods.includes(value), disabled: value === 'ONLINE' && !onlinePossible && !methods.includes(value)}));
   const wrong = h('p', {class: 'wrong', role: 'alert', id: 'ways-wrong'});
-  const element = h('fieldset', {}, h('legend', {}, 'We take'), ticks,
+  const element = h('fieldset', {}, h('legend', {}, 'Accepted payment methods'), ticks,
     h('p', {class: 'hint', id: 'online-hint'}, onlinePossible
-      ? 'Online, the money is held before you see the order, and taken when the food is ready.' : `Card online is not available. ${whyNotOnline}`),
+      ? 'For online payments, the card is authorised before you see the order, and charged when the food is ready.' : `Card online is not available. ${whyNotOnline}`),
     onlinePossible && playgroundNotice(),
-    methods.length === 0 && h('p', {class: 'hint'}, 'Until you say this, customers are only told that they pay at the door.'), wrong);
+    methods.length === 0 && h('p', {class: 'hint'}, 'Until you choose, customers are only told that they pay at the door.'), wrong);
   element.read = () => {
     const ticked = ticks.filter(({input}) => input.checked).map(({input}) => input.value);
     const isFine = atTheDoor(ticked).length > 0 || (mayBeNone && ticked.length === 0);
@@ -39,5 +39,5 @@ export async function paymentsView({argument: id, leaving}) {
       await put(path, wanted, {key});
       return 'Saved. This applies to new orders.';
     },
-  }, ways, h('p', {class: 'hint'}, 'The owner refunds an order by opening it under Orders or Past.'))];
+  }, ways, h('p', {class: 'hint'}, 'To refund an order, the owner can open it under Orders or History.'))];
 }

@@ -1,4 +1,4 @@
-// What a restaurant says of itself and where it delivers: the form that opens it, and the one that changes it.
+// The forms that create a restaurant and edit its profile and delivery area.
 
 import {affected} from '../orders/kitchen-affected.js';
 import {account, get, post, put} from '../shared/api.js';
@@ -12,7 +12,7 @@ const METRES_MAX = 50_000;
 
 const listOf = text => text.split(',').map(part => part.trim()).filter(Boolean);
 
-const DISTRICTS_HINT = 'The first halves of postcodes, such as LS6, LS7 or LS1-LS5.';
+const DISTRICTS_HINT = 'Postcode districts, such as LS6, LS7 or LS1-LS5.';
 
 /** A field for districts. The front end reads the text, and says what it cannot read. */
 const districtsField = (label, id, districts, hint) =>
@@ -26,9 +26,9 @@ const districtsField = (label, id, districts, hint) =>
 export function openingForm(opened = id => go(address('hours', id, {next: 'menu'}))) {
   const form = said({delivery: true, collection: true, cuisines: []});
   const districts = districtsField('Districts you deliver to (optional)', 'districts', [],
-    `${DISTRICTS_HINT} If you name none, it is your own district, or 3 km around you if your position is known.`);
+    `${DISTRICTS_HINT} Leave blank to deliver to your own district, or within 3 km if we can locate your postcode.`);
   return saving({
-    id: 'open', label: 'Open the restaurant', fields: () => ({...form.fields, '/outcodes': districts, '/outcodes/0': districts}),
+    id: 'open', label: 'Create restaurant', fields: () => ({...form.fields, '/outcodes': districts, '/outcodes/0': districts}),
     read() {
       const wanted = form.read();
       return wanted && {...wanted, outcodes: [districts.input.value]};
@@ -37,12 +37,12 @@ export function openingForm(opened = id => go(address('hours', id, {next: 'menu'
       await opened((await post('/v1/restaurants', profile, {key})).restaurantId);
     },
   }, h('h2', {}, 'Open a restaurant'),
-  h('p', {class: 'hint'}, 'You can change everything later. Customers see it as soon as it has opening hours and dishes.'), form.content, districts);
+  h('p', {class: 'hint'}, 'You can change everything later. Customers can see your restaurant as soon as it has opening hours and dishes.'), form.content, districts);
 }
 
 export async function openView() {
-  return [h('h1', {}, 'Another restaurant'), account()?.role === 'RESTAURANT' ? openingForm()
-    : notice('info', h('p', {}, 'Restaurants are opened with an account of their own.'))];
+  return [h('h1', {}, 'Add a restaurant'), account()?.role === 'RESTAURANT' ? openingForm()
+    : notice('info', h('p', {}, 'You need a restaurant owner’s account to add a restaurant.'))];
 }
 
 export async function profileView({argument: id, leaving}) {
@@ -53,7 +53,7 @@ export async function profileView({argument: id, leaving}) {
   return [
     h('h1', {}, 'Profile'),
     saving({
-      id: 'profile', label: 'Save the profile', fields: () => ({...form.fields, ...where.fields}),
+      id: 'profile', label: 'Save profile', fields: () => ({...form.fields, ...where.fields}),
       read() {
         const wanted = form.read();
         return wanted && {...wanted, ...where.read()};
@@ -72,16 +72,16 @@ export async function profileView({argument: id, leaving}) {
 function said(profile) {
   const name = field('Name', {id: 'name', value: profile.name ?? '', required: true, autocomplete: 'organization'});
   const postcode = field('Postcode', {id: 'postcode', value: profile.postcode ?? '', required: !profile.restaurantId || Boolean(profile.postcode), autocomplete: 'postal-code'},
-    'Where the restaurant is, such as DH1 3LE.');
+    'The restaurant’s postcode, such as DH1 3LE.');
   const cuisines = field('Cuisines', {id: 'cuisines', value: profile.cuisines.map(word).join(', '), autocomplete: 'off'},
-    `Such as: Pizza, Fish and chips. At most ${CUISINES_MAX}.`);
+    `For example: Pizza, Fish and chips. Up to ${CUISINES_MAX}.`);
   const phone = field('Phone (optional)', {id: 'phone', type: 'tel', value: profile.phone ?? '', autocomplete: 'tel'},
-    'Customers call it to ask about allergens.');
+    'Customers can call this number to ask about allergens.');
   const street = field('Address (optional)', {id: 'address', value: profile.address ?? '', autocomplete: 'street-address'});
   const description = field('Description (optional)', {tag: 'textarea', id: 'description', value: profile.description ?? '', rows: 3});
   const delivery = tick('We deliver', {id: 'delivery', checked: profile.delivery});
   const collection = tick('Customers can collect', {id: 'collection', checked: profile.collection});
-  const how = h('fieldset', {}, h('legend', {}, 'How the food gets to the customer'), delivery, collection);
+  const how = h('fieldset', {}, h('legend', {}, 'Delivery and collection'), delivery, collection);
   // Removes the complaint about both boxes as soon as one of them changes.
   how.addEventListener('change', () => delivery.input.setCustomValidity(''));
   const text = each => each.input.value.trim();
@@ -111,15 +111,15 @@ function reach(profile) {
   const districts = districtsField('Districts', 'districts', profile.outcodes, DISTRICTS_HINT);
   districts.input.required = true;
   const fallback = districtsField('Districts within that distance (optional)', 'fallback', profile.fallbackOutcodes ?? [],
-    "If a customer's position is not known, you deliver to these and to your own district.");
+    "If we cannot locate a customer's postcode, you deliver to these districts and your own.");
   const unplaced = h('p', {class: 'hint', id: 'unplaced'});
   const show = ({latitude, postcode}) => {
     unplaced.hidden = latitude !== undefined;
-    unplaced.textContent = `The position of ${postcode} is not known, so no distance can be measured. `
-      + 'Once postcodes are looked up (an operator switches that on), save the profile again to get it.';
+    unplaced.textContent = `We could not locate ${postcode}, so distances cannot be measured. `
+      + 'Ask an operator to turn on postcode look-ups, then save your profile again.';
   };
   show(profile);
-  const minutes = field('Minutes to prepare an order', {id: 'preparation', type: 'number', min: 0, max: 240, inputmode: 'numeric',
+  const minutes = field('Preparation time in minutes', {id: 'preparation', type: 'number', min: 0, max: 240, inputmode: 'numeric',
     required: true, value: String(profile.preparationMinutes)});
   const turn = byDistrict => {
     // Disabled as well, because hidden fields would block the form.
@@ -152,9 +152,9 @@ function offTheLists(path, isListedFirst) {
   const told = h('div', {'aria-live': 'assertive'});
   const show = isListed => {
     off.input.checked = !isListed;
-    state.textContent = isListed ? 'Customers find your restaurant.' : 'Customers do not find your restaurant, and it takes no orders.';
+    state.textContent = isListed ? 'Customers can find your restaurant.' : 'Your restaurant is hidden from customers and is not taking orders.';
   };
-  const off = tick('Off the lists', {role: 'switch', id: 'off', onchange: async () => {
+  const off = tick('Hide my restaurant', {role: 'switch', id: 'off', onchange: async () => {
     const isOff = off.input.checked;
     try {
       const now = await put(path, {listed: !isOff});
@@ -166,5 +166,5 @@ function offTheLists(path, isListedFirst) {
     }
   }});
   show(isListedFirst);
-  return h('section', {class: 'panel', 'aria-labelledby': 'lists'}, h('h2', {id: 'lists'}, 'Lists'), off, state, told);
+  return h('section', {class: 'panel', 'aria-labelledby': 'lists'}, h('h2', {id: 'lists'}, 'Visibility'), off, state, told);
 }

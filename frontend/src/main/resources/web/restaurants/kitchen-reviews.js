@@ -1,4 +1,4 @@
-// What customers say of a restaurant. Its owner and managers answer them.
+// A restaurant's customer reviews, with a form for its owner and managers to reply.
 
 import {olderReviews, reviewAndAnswer} from '../reviews/review.js';
 import {get, put} from '../shared/api.js';
@@ -13,7 +13,7 @@ export async function reviewsView({argument: id, leaving}) {
   const first = await get(path, {signal: leaving});
   return [
     h('h1', {}, 'Reviews'), first.reviewCount > 0 && h('p', {}, rating(first.rating, first.reviewCount)),
-    paged(first, olderReviews(id), review => row(path, review, may('MANAGE', id)), 'None yet. Customers can write one when their order is completed.'),
+    paged(first, olderReviews(id), review => row(path, review, may('MANAGE', id)), 'No reviews yet. Customers can leave one when their order is completed.'),
   ];
 }
 
@@ -21,11 +21,11 @@ function row(path, first, mayAnswer) {
   const element = h('li', {class: 'panel editor', 'data-review': first.id});
   // Before an upgrade has ended, reviews have no ids.
   const show = review => fill(element, reviewAndAnswer(review), mayAnswer && Boolean(review.id)
-    && button(review.answer ? 'Change the answer' : 'Answer', () => edit(review), {class: 'quiet', 'data-do': 'answer'}));
+    && button(review.answer ? 'Edit reply' : 'Reply', () => edit(review), {class: 'quiet', 'data-do': 'answer'}));
   const close = review => show(review).querySelector('button').focus();
   const edit = review => {
-    const text = field('Your answer', {tag: 'textarea', rows: 3, maxlength: 1000, value: review.answer?.text ?? '', required: !review.answer},
-      `Everybody can read it.${review.answer ? ' Leave it empty to take your answer back.' : ''}`);
+    const text = field('Your reply', {tag: 'textarea', rows: 3, maxlength: 1000, value: review.answer?.text ?? '', required: !review.answer},
+      `Your reply is public.${review.answer ? ' Leave blank to delete it.' : ''}`);
     const form = saving({
       id: `answer-${review.id}`, label: 'Publish',
       fields: () => ({'/text': text}),

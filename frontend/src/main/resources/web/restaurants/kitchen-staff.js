@@ -1,4 +1,4 @@
-// Who works at a restaurant: the owner invites people, changes their jobs, and removes them.
+// The staff view, in which the owner invites staff, changes their roles and removes them.
 
 import {get, post, put, remove} from '../shared/api.js';
 import {button, complaint, confirmed, field, fill, h, notice} from '../shared/dom.js';
@@ -8,7 +8,7 @@ import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
 
 const JOBS = {
-  COOK: 'answers and cooks orders, says what has run out, and pauses',
+  COOK: 'accepts and prepares orders, marks dishes as sold out and can pause orders',
   MANAGER: 'also changes the menu, prices and hours, and sees the takings',
   DRIVER: 'delivers, and sees an address only until the order is delivered',
 };
@@ -30,7 +30,7 @@ function peopleList(first, pathOf, ask) {
   let now = first;
   const show = people => {
     now = people;
-    fill(list, people.length === 0 ? h('li', {class: 'none'}, 'Nobody yet. Everybody you invite gets a name and a password of their own.') : people.map(row));
+    fill(list, people.length === 0 ? h('li', {class: 'none'}, 'No staff yet. Everyone you invite gets their own username and password.') : people.map(row));
   };
   const change = async (work, done) => {
     try {
@@ -44,13 +44,13 @@ function peopleList(first, pathOf, ask) {
     done && said.focus();
   };
   const row = ({name, job}) => {
-    const jobs = h('select', {'aria-label': `Job of ${name}`, onchange: () => (save.hidden = jobs.value === job)},
+    const jobs = h('select', {'aria-label': `Role of ${name}`, onchange: () => (save.hidden = jobs.value === job)},
       Object.keys(JOBS).map(value => h('option', {value, selected: value === job}, word(value))));
     // Not on change: with a keyboard, each job on the way would be given.
-    const save = button('Save', () => change(() => put(pathOf(name), {job: jobs.value}), `${typed(name)} is ${aJob(jobs.value)} now.`),
-      {class: 'main', hidden: true, 'data-do': 'save', 'aria-label': `Save the job of ${name}`});
+    const save = button('Save', () => change(() => put(pathOf(name), {job: jobs.value}), `${typed(name)} is now ${aJob(jobs.value)}.`),
+      {class: 'main', hidden: true, 'data-do': 'save', 'aria-label': `Save the role of ${name}`});
     const dismiss = async () => {
-      const text = `Their open pages stop within seconds.${job === 'DRIVER' ? ' Take back the orders that they still have.' : ''}`;
+      const text = `They will lose access within seconds.${job === 'DRIVER' ? ' Unassign any orders they still have.' : ''}`;
       if (await confirmed(`Remove ${typed(name)}?`, text, 'Remove', 'Keep')) {
         await change(() => remove(pathOf(name)), `${typed(name)} no longer works here.`);
       }
@@ -62,26 +62,26 @@ function peopleList(first, pathOf, ask) {
   return {
     show,
     element: h('section', {class: 'panel editor'},
-      h('div', {class: 'row'}, h('h2', {}, 'Who works here'), button('Refresh', () => change(ask), {class: 'quiet tiny', id: 'refresh-people'})), list, said),
+      h('div', {class: 'row'}, h('h2', {}, 'Your team'), button('Refresh', () => change(ask), {class: 'quiet tiny', id: 'refresh-people'})), list, said),
   };
 }
 
 function inviting({id, name}) {
-  const jobs = h('fieldset', {}, h('legend', {}, 'Their job'), Object.entries(JOBS).map(([value, does], index) => h('label', {class: 'choice'},
+  const jobs = h('fieldset', {}, h('legend', {}, 'Role'), Object.entries(JOBS).map(([value, does], index) => h('label', {class: 'choice'},
     h('input', {type: 'radio', name: 'job', value, checked: index === 0}), h('span', {}, h('strong', {}, word(value)), `: ${does}`))));
   return saving({
-    id: 'invite', label: 'Make a link',
+    id: 'invite', label: 'Create invitation link',
     read: () => ({purpose: 'STAFF', restaurantId: id, job: jobs.querySelector(':checked').value}),
     save: async (wanted, key) => [`Send this link to the new ${wanted.job.toLowerCase()}.`,
       linkBox(await post('/v1/links', wanted, {key}), `Join ${typed(name)} as ${aJob(wanted.job)}.`)],
-  }, h('h2', {}, 'Invite somebody'), jobs);
+  }, h('h2', {}, 'Invite a team member'), jobs);
 }
 
 function takingOn(id, pathOf, show) {
-  const name = field('The courier’s name', {id: 'courier-name', required: true, autocomplete: 'off', autocapitalize: 'off'},
-    'The name with which they log in. Check it with them: your drivers see your customers’ addresses.');
+  const name = field('Courier’s username', {id: 'courier-name', required: true, autocomplete: 'off', autocapitalize: 'off'},
+    'Check the username with them, because your drivers can see your customers’ addresses.');
   return saving({
-    id: 'take-on', label: 'Take on as a driver',
+    id: 'take-on', label: 'Add as a driver',
     read() {
       const wanted = name.input.value.trim();
       name.say(wanted ? '' : 'This is required.');
@@ -90,8 +90,8 @@ function takingOn(id, pathOf, show) {
     save: async (wanted, key) => {
       show((await put(pathOf(wanted), {job: 'DRIVER'}, {key})).items);
       name.input.value = '';
-      return `${typed(wanted)} is one of your drivers now.`;
+      return `${typed(wanted)} is now one of your drivers.`;
     },
-  }, h('h2', {}, 'Take on a courier who has signed up'), name,
+  }, h('h2', {}, 'Add a registered courier as a driver'), name,
   h('p', {class: 'hint'}, h('a', {href: address('terms', id)}, 'Choose whether public couriers deliver for you too')));
 }

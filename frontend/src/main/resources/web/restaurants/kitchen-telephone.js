@@ -1,5 +1,5 @@
-// A cook enters an order for somebody on the telephone. The request is stored with its key until the answer arrives,
-// so a lost answer or a reload repeats the same order.
+// The view in which a cook enters a telephone order. The request is stored with its idempotency key until the response arrives,
+// so a lost response or a reload repeats the same order.
 
 import {learnFacts, lineList} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, empty, headingOf, keepBasketAs, limitBy, linesOf, mayFill, onBasket} from '../orders/basket.js';
@@ -14,7 +14,7 @@ import {address} from '../shared/router.js';
 import {forget, read, write} from '../shared/store.js';
 import {lineFor} from './dish-dialog.js';
 
-const WAIVED = {BELOW_MINIMUM: 'This is below your minimum for a delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};
+const WAIVED = {BELOW_MINIMUM: 'This is below your minimum order for delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};
 
 // Apart from the basket that the cook may have as a customer.
 keepBasketAs('caller-basket');
@@ -50,7 +50,7 @@ function dishes(restaurant, menu) {
     const line = await mayFill(restaurant) && await lineFor(dish);
     if (line) {
       said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? `Not added: only ${plural(dish.portionsLeft, 'portion')} left.`
-        : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `Added ${line.quantity} × ${dish.name}.` : 'Not added: the order is full.';
+        : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `Added ${line.quantity} × ${dish.name}.` : 'Not added: the order has too many items.';
     }
   };
   const press = dish => {
@@ -63,7 +63,7 @@ function dishes(restaurant, menu) {
     const found = menu.categories
       .map(({name, items}) => [name, items.filter(dish => words.every(word => `${name} ${dish.name}`.toLowerCase().includes(word)))])
       .filter(([, items]) => items.length > 0);
-    fill(list, found.map(([name, items]) => [h('h2', {}, name), items.map(press)]), found.length === 0 && h('p', {class: 'soft'}, 'No such dish.'));
+    fill(list, found.map(([name, items]) => [h('h2', {}, name), items.map(press)]), found.length === 0 && h('p', {class: 'soft'}, 'No matching dishes.'));
   };
   search.input.addEventListener('input', show);
   show();
@@ -108,7 +108,7 @@ function order(restaurant, leaving, redraw) {
       return;
     }
     write('caller-sent', {key: newKey(), body: {...request(), ...caller.rest(), ...(totalPence !== null && {expectedTotalPence: totalPence})}});
-    fill(said, notice('info', h('p', {}, 'Placing …')));
+    fill(said, notice('info', h('p', {}, 'Placing order…')));
     all.disabled = true;
     const problem = await send(false);
     all.disabled = false;
@@ -123,7 +123,7 @@ function order(restaurant, leaving, redraw) {
     quote();
   };
   const clear = async () => {
-    if (await confirmed('Start again?', 'The dishes and the caller’s details are removed.', 'Start again', 'Keep them')) {
+    if (await confirmed('Start again?', 'The dishes and the customer’s details will be cleared.', 'Start again', 'Keep them')) {
       forgetCall();
       redraw();
     }
@@ -177,14 +177,14 @@ function forgetCall() {
 }
 
 const placed = made => notice('good',
-  h('p', {id: 'placed', 'data-order': made.id}, h('strong', {}, `Order ${made.number} is accepted.`), ` ${money(made.totalPence)}`,
+  h('p', {id: 'placed', 'data-order': made.id}, h('strong', {}, `Order ${made.number} has been accepted.`), ` ${money(made.totalPence)}`,
     made.arrival && `, expected ${arrival(made)}`, '.'),
-  h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(made, false), {class: 'quiet'}),
-    h('a', {href: address('inbox', made.restaurantId), class: 'button quiet'}, 'To the orders')));
+  h('p', {class: 'actions'}, button('Print kitchen ticket', () => printOrder(made, false), {class: 'quiet'}),
+    h('a', {href: address('inbox', made.restaurantId), class: 'button quiet'}, 'View orders')));
 
 const refusal = problem => notice('bad', h('p', {}, problem.message),
   (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue))),
-  problem.wasOpen && h('p', {}, 'An earlier try got no answer. Look under Orders before you enter it again.'));
+  problem.wasOpen && h('p', {}, 'An earlier attempt may have gone through. Check under Orders before you enter it again.'));
 
 function unanswered(redraw) {
   const repeat = async () => {
@@ -198,7 +198,7 @@ function unanswered(redraw) {
     redraw();
   };
   return notice('warn',
-    h('p', {id: 'unanswered'}, 'It is not known yet whether the order for ', h('bdi', {}, read('caller-sent').body.deliverTo.name),
-      ' was placed. Trying again cannot place it twice.'),
+    h('p', {id: 'unanswered'}, 'We could not confirm that the order for ', h('bdi', {}, read('caller-sent').body.deliverTo.name),
+      ' was placed. It is safe to try again: it will not be placed twice.'),
     h('p', {class: 'actions'}, button('Try again', repeat, {class: 'main', id: 'repeat'}), button('Stop trying', stop, {class: 'quiet'})));
 }

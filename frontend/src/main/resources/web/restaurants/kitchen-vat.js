@@ -1,4 +1,4 @@
-// What a restaurant states about VAT: its number, and a rate for all dishes, for a heading or for one dish.
+// A restaurant's VAT settings: its VAT number, and the rate for all dishes, for a category or for one dish.
 
 import {get, put} from '../shared/api.js';
 import {field, h, select} from '../shared/dom.js';
@@ -7,7 +7,7 @@ import {saving} from './kitchen-form.js';
 
 const NOT_STATED = '';
 const MIXED = 'mixed';
-const RATES = [[NOT_STATED, 'Not stated'], ['20', '20%'], ['5', '5%'], ['0', '0%']];
+const RATES = [[NOT_STATED, 'Not set'], ['20', '20%'], ['5', '5%'], ['0', '0%']];
 
 const valueOf = percent => String(percent ?? NOT_STATED);
 const percentOf = value => value === NOT_STATED ? undefined : Number(value);
@@ -16,12 +16,12 @@ export async function vatView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/vat`;
   const now = await get(path, {signal: leaving});
   const number = field('VAT number', {id: 'vat-number', value: now.number ?? '', autocomplete: 'off'},
-    'Like GB 123 4567 89. Leave it empty if you are not registered: then receipts show no VAT.');
+    'For example, GB 123 4567 89. Leave blank if you are not VAT registered, and receipts will show no VAT.');
   const name = field('Name on receipts', {id: 'vat-name', value: now.name ?? '', maxlength: 100},
-    'Only if you are registered under another name than the restaurant\'s.');
+    'Only needed if your registered name differs from the restaurant name.');
   const address = field('Address on receipts', {id: 'vat-address', value: now.address ?? '', maxlength: 500},
-    now.profileAddress ? `Only if it is not ${typed(now.profileAddress)}.` : 'Needed with a VAT number, because your profile has no address.');
-  const delivery = select('Rate of the delivery fee', RATES, valueOf(now.deliveryPercent), null, {id: 'vat-delivery'});
+    now.profileAddress ? `Only needed if it differs from ${typed(now.profileAddress)}.` : 'Needed with a VAT number, because your profile has no address.');
+  const delivery = select('VAT rate on the delivery fee', RATES, valueOf(now.deliveryPercent), null, {id: 'vat-delivery'});
   const dishes = dishRates(now.dishes);
   return [h('h1', {}, 'VAT'), saving({
     id: 'vat', label: 'Save VAT',
@@ -33,10 +33,10 @@ export async function vatView({argument: id, leaving}) {
       dishes.saved(wanted.rates);
       number.input.value = saved.number ?? '';
       const missing = saved.dishes.filter(dish => dish.percent === undefined).length;
-      return `Saved. This applies to new orders.${saved.number && missing > 0 ? ` No rate is stated for ${plural(missing, 'dish', 'dishes')}.` : ''}`;
+      return `Saved. This applies to new orders.${saved.number && missing > 0 ? ` No rate is set for ${plural(missing, 'dish', 'dishes')}.` : ''}`;
     },
   }, number, name, address, h('h2', {}, 'Rates'),
-  h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you state one here.'), dishes, delivery)];
+  h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you set one here.'), dishes, delivery)];
 }
 
 /** With changes(): the rates to send, and saved(those). Only changes are sent, so that a colleague's stay. */
@@ -46,7 +46,7 @@ function dishRates(dishes) {
   const rows = dishes.map(dish => ({dish, saved: valueOf(dish.percent),
     choice: select(h('bdi', {}, dish.name), RATES, valueOf(dish.percent), showGroups, {'data-dish': dish.id})}));
   const forAll = (label, some, attributes) => {
-    const choice = select(label, [...RATES, [MIXED, 'Several rates']], MIXED, value => {
+    const choice = select(label, [...RATES, [MIXED, 'Mixed rates']], MIXED, value => {
       some.forEach(row => { row.choice.input.value = value; });
       showGroups();
     }, attributes);
@@ -60,7 +60,7 @@ function dishRates(dishes) {
   const element = h('div', {}, rows.length === 0 ? h('p', {}, 'Your menu has no dishes yet.') : forAll('All dishes', rows, {id: 'vat-all'}),
     [...new Set(dishes.map(dish => dish.category))].map(heading => {
       const some = rows.filter(row => row.dish.category === heading);
-      return h('fieldset', {}, h('legend', {}, h('bdi', {}, heading)), forAll('All under this heading', some, {'data-heading': heading}),
+      return h('fieldset', {}, h('legend', {}, h('bdi', {}, heading)), forAll('All in this category', some, {'data-heading': heading}),
         h('details', {}, h('summary', {}, `Each dish (${some.length})`), some.map(row => row.choice)));
     }));
   showGroups();

@@ -16,17 +16,17 @@ export function reviewForm(path) {
     const chosen = Number(new FormData(form).get('stars'));
     await trying(said, async () => {
       await put(`${path}/review`, {stars: chosen, ...(words && {text: words})});
-      fill(said, notice('good', h('p', {}, 'Thank you. Your review is published. To change it, send it again.')));
+      fill(said, notice('good', h('p', {}, 'Thank you. Your review has been published. To change it, submit it again.')));
     });
   })},
-  h('h2', {}, 'How was it?'),
+  h('h2', {}, 'How was your order?'),
   h('fieldset', {}, h('legend', {}, 'Stars'), stars), text, said,
-  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'review'}, 'Send review')));
+  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'review'}, 'Submit review')));
   return form;
 }
 
 export const reviewList = reviews => h('section', {'aria-labelledby': 'reviews'}, h('h2', {id: 'reviews'}, 'Reviews'),
-  paged(reviews, olderReviews(reviews.restaurantId), review => h('li', {class: 'panel'}, reviewAndAnswer(review)), 'None yet.'));
+  paged(reviews, olderReviews(reviews.restaurantId), review => h('li', {class: 'panel'}, reviewAndAnswer(review)), 'No reviews yet.'));
 
 export const olderReviews = id => cursor => get(withQuery(`/v1/restaurants/${encodeURIComponent(id)}/reviews`, {cursor}));
 
@@ -37,6 +37,6 @@ export const reviewAndAnswer = ({stars, by, at, text, answer}) => [
     h('span', {class: 'unseen'}, plural(stars, 'star')), ` ${typed(by)}, `, dated(at)),
   text && h('p', {class: 'typed'}, text),
   answer && h('div', {class: 'notice answer'},
-    h('p', {class: 'soft small'}, answer.reviewChanged ? 'The restaurant answered an earlier version, ' : 'The restaurant answered, ', dated(answer.at)),
+    h('p', {class: 'soft small'}, answer.reviewChanged ? 'The restaurant replied to an earlier version, ' : 'The restaurant replied, ', dated(answer.at)),
     h('p', {class: 'typed'}, answer.text)),
 ];

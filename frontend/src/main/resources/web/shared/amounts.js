@@ -1,4 +1,5 @@
-// Fields for money. They take text, because a field for numbers drops the p of 60p and keeps 60 pounds.
+// Form fields for amounts of money. They are text fields, because a number field would drop the p of "60p" and read it as 60
+// pounds.
 
 const PENCE = /^(\d+) ?(?:p|pence)$/;
 // A p after pounds counts only with the sign, as in £7.50p: 0.60p could be meant either way.
@@ -21,8 +22,8 @@ const written = pence => (pence / 100).toFixed(2);
 export function pounds(pence, {minPence = 0, maxPence = 100_000} = {}) {
   const check = ({target}) => {
     const typed = penceIn(target.value);
-    target.setCustomValidity(target.value === '' ? '' : typed === null ? 'Write an amount such as 7.50 or 60p.'
-      : typed < minPence || typed > maxPence ? `Write an amount from £${written(minPence)} to £${written(maxPence)}.` : '');
+    target.setCustomValidity(target.value === '' ? '' : typed === null ? 'Enter an amount such as 7.50 or 60p.'
+      : typed < minPence || typed > maxPence ? `Enter an amount from £${written(minPence)} to £${written(maxPence)}.` : '');
   };
   // Shows how the amount was read.
   const tidy = event => {

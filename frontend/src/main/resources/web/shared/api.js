@@ -1,5 +1,5 @@
-// Calls the public API. Each call sends who we are and what we have seen (ADR 19). A call without an answer
-// is repeated, at another front end if there is one. A write is repeated with the same key.
+// The client for the public API. Each request carries the caller's identity and causal token (ADR 19). A request that gets no
+// response is retried, on a different front end if there is one. A write is retried with the same idempotency key.
 
 import {answered, base, failed} from './frontends.js';
 import {timeLimit} from './old-browsers.js';
@@ -147,7 +147,7 @@ async function attempt(call, signal) {
       throw new Problem('STOPPED', 'Stopped.');
     }
     failed(from);
-    throw new Problem('NO_ANSWER', 'There is no answer. Check your connection.');
+    throw new Problem('NO_ANSWER', 'We could not reach the server. Check your connection.');
   }
   learn(answer, sent);
   if (isUnable(document)) {

@@ -11,7 +11,7 @@ const SHOW_MILLIS = 8_000;
 /** Adds the banner to the page, and starts to look for front ends. */
 export function startBanner(element) {
   const line = h('p', {hidden: true});
-  const zone = isElsewhere() && h('p', {class: 'soft small', id: 'zone'}, 'All times are those of London.');
+  const zone = isElsewhere() && h('p', {class: 'soft small', id: 'zone'}, 'All times are UK time.');
   fill(element, line, zone);
   element.setAttribute('role', 'status');
   element.setAttribute('aria-live', 'polite');
@@ -25,13 +25,13 @@ export function startBanner(element) {
   let wasFine = true;
   onConnection(({state, frontEnd}) => {
     if (state === 'none') {
-      say('bad', 'There is no connection. Everything you entered is kept. Trying again …');
+      say('bad', 'There is no connection. Nothing you entered has been lost. Reconnecting…');
     } else if (state === 'unable') {
-      say('bad', 'The service is not available at the moment. Everything you entered is kept.');
+      say('bad', 'The service is not available at the moment. Nothing you entered has been lost.');
     } else if (state === 'elsewhere') {
-      say('warn', 'This page now uses another server, because its own did not work.');
+      say('warn', 'There was a problem with the server, so this page has switched to a different one.');
     } else if (!wasFine) {
-      say('good', 'Connected again.');
+      say('good', 'You are back online.');
       timer = setTimeout(() => say('', ''), SHOW_MILLIS);
     }
     wasFine = state === 'fine';
@@ -40,7 +40,7 @@ export function startBanner(element) {
   });
   onSession((account, why) => {
     if (why === 'expired') {
-      say('warn', 'Your session has ended. Log in again to use your account.');
+      say('warn', 'Your session has expired. Log in again to use your account.');
     } else if (wasFine) {
       say('', '');
     }

@@ -1,4 +1,4 @@
-// Which diets a dish suits and what it contains, in words. "Not stated" never looks like "none".
+// Describes a dish's dietary and allergen information. "Not stated" must never look like "none".
 
 import {h} from './dom.js';
 import {word} from './format.js';
@@ -53,7 +53,7 @@ export function added(dish, choice) {
 export function aloneHint(dish) {
   const statesAny = dish.diet.length > 0 || allergensOf(dish) !== null;
   const isOpen = dish.options.some(option => option.choices.some(choice => !choice.diet || !choice.allergens));
-  return statesAny && isOpen && h('p', {class: 'hint'}, 'This is for the dish alone. The basket says what holds with your choices.');
+  return statesAny && isOpen && h('p', {class: 'hint'}, 'This information excludes options and extras. Check your basket for the details with your choices.');
 }
 
 /** A link that calls the number, or only the text if it has none. */

@@ -1,4 +1,4 @@
-// Builds elements without markup, so that names of restaurants and people are never read as HTML.
+// Builds DOM elements without parsing markup, so that names of restaurants and people are never interpreted as HTML.
 
 import {showModal} from './old-browsers.js';
 

@@ -1,5 +1,5 @@
-// Makes this browser forget a person who has asked for an erasure. What was typed goes at once. The login, the guest
-// and the notifications stay while an order is open, so that it can be followed.
+// Clears this browser's data about a person who has requested an erasure. Typed details are cleared immediately. The login,
+// guest identity and notifications are kept while an order is open, so that it can still be tracked.
 
 import {account, get, leaveForGood, wait} from './api.js';
 import {h} from './dom.js';
@@ -54,7 +54,7 @@ export async function watchErasure(banner) {
     return;
   }
   isWatching = true;
-  const line = banner.appendChild(h('p', {id: 'erasing'}, 'Your data will be erased. ', h('a', {href: progressUrl(id)}, 'See the progress')));
+  const line = banner.appendChild(h('p', {id: 'erasing'}, 'Your data will be erased. ', h('a', {href: progressUrl(id)}, 'View progress')));
   while (read('erasure')?.id === id) {
     if (await get(`/v1/erasures/${encodeURIComponent(id)}`).then(forgetIfDue).catch(() => false)) {
       // The page still shows the person, and holds what was typed.

@@ -1,4 +1,4 @@
-// Formats numbers, times and states for people.
+// Formats money, times, distances and order statuses for display.
 
 const POUNDS = new Intl.NumberFormat('en-GB', {style: 'currency', currency: 'GBP'});
 // The restaurants' clock, wherever the reader is.
@@ -73,12 +73,12 @@ const STATUSES = {
   READY: 'Ready',
   OUT_FOR_DELIVERY: 'On its way',
   COMPLETED: 'Completed',
-  DELAYED: 'Will take longer',
-  SHORTENED: 'Dishes were taken off',
-  REFUND: 'A refund was ordered',
-  HANDED_OVER: 'The restaurant will bring it to you itself',
+  DELAYED: 'Running late',
+  SHORTENED: 'Items removed',
+  REFUND: 'Refund requested',
+  HANDED_OVER: 'The restaurant will deliver your order',
   TAKEN_BACK: 'The restaurant is finding another driver',
-  EXPIRED: 'Expired: the restaurant did not answer',
+  EXPIRED: 'Expired: the restaurant did not respond',
   REJECTED: 'Declined by the restaurant',
   CANCELLED: 'Cancelled',
   DELIVERY_FAILED: 'Could not be delivered',
@@ -93,4 +93,4 @@ export const isOver = status =>
 export const endedUnpaid = ({status, payment}) => isOver(status) && Boolean(payment?.online) && !payment.openedAt;
 
 /** The words for an order's status, or for that of one of its events. A restaurant is not blamed for an order that it never saw. */
-export const statusOf = (order, status = order.status) => status === 'EXPIRED' && endedUnpaid(order) ? 'Ended: it was not paid in time' : statusText(status);
+export const statusOf = (order, status = order.status) => status === 'EXPIRED' && endedUnpaid(order) ? 'Expired: not paid in time' : statusText(status);

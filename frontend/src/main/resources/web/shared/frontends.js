@@ -1,5 +1,5 @@
-// Chooses the front end that this page calls: at first its own, and another one if that does not answer. The
-// list comes from GET /v1/cluster and is kept for the next load.
+// Chooses which front end this page calls: the one that served it, or a different one if that stops responding. The list of
+// front ends comes from GET /v1/cluster and is stored for the next page load.
 
 import {timeLimit} from './old-browsers.js';
 import {read, write} from './store.js';

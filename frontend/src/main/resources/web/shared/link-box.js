@@ -1,4 +1,4 @@
-// A link that works once, ready to be copied or sent.
+// Shows a single-use link with buttons to copy or share it.
 
 import {button, field, h, notice} from './dom.js';
 import {when} from './format.js';
@@ -11,15 +11,15 @@ export const isThisMachine = hostname => /^(localhost|127\.[\d.]+|\[::1\])$/.tes
  */
 export function linkBox({path, expiresAt}, purpose) {
   const url = location.origin + path;
-  const link = field('The link', {readonly: true, value: url, onfocus: () => link.input.select()},
-    `It works once, until ${when(expiresAt)}. Whoever has it can use it, so send it to one person only.`);
+  const link = field('Link', {readonly: true, value: url, onfocus: () => link.input.select()},
+    `This link can be used once, until ${when(expiresAt)}. Anyone who has it can use it, so send it to one person only.`);
   const [copy, said] = copying(link.input, 'link');
   // It fails when the user closes the list of apps, which needs no message.
   const send = navigator.share ? button('Send', () => navigator.share?.({text: purpose, url}).catch(() => {}))
     : h('a', {class: 'button', href: `mailto:?subject=${encodeURIComponent(purpose)}&body=${encodeURIComponent(`${purpose}\n${url}`)}`}, 'Send by email');
   return h('div', {class: 'link-box'}, link,
     isThisMachine(location.hostname) && notice('warn', h('p', {},
-      'This link opens only on this computer. For another device, make it on a page that you opened by the site’s public address.')),
+      'This link only works on this computer. To use one on another device, open the site at its public address and create the link there.')),
     h('p', {class: 'actions'}, copy, send, said));
 }
 

@@ -1,4 +1,4 @@
-// What Safari 15.0 and Chromium 100 lack, and the pages need.
+// Fallbacks for features that the pages need but Safari 15.0 and Chromium 100 lack.
 
 /** The last item of a list; undefined if it is empty. */
 export const lastOf = list => list[list.length - 1];

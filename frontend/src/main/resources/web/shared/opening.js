@@ -1,4 +1,4 @@
-// When a closed restaurant opens. Its clock is London's, wherever the reader is.
+// Formats opening times and dates. They are always in UK time, wherever the reader is.
 
 const london = options => new Intl.DateTimeFormat('en-GB', {timeZone: 'Europe/London', ...options});
 const CLOCK = london({hour: '2-digit', minute: '2-digit'});

@@ -1,4 +1,4 @@
-// A list that the API gives in pages.
+// Shows a paginated API list with a "Show more" button.
 
 import {button, fill, h, trying} from './dom.js';
 

@@ -1,4 +1,4 @@
-// Makes links that dial. People write phone numbers for people: two of them, with an extension, or with words.
+// Builds tel: links from phone numbers typed as free text, which may contain two numbers, an extension or words.
 
 const NUMBER = /[+\d](?:[\d\s.+-]|\(\d{0,5}\)|\)(?=[\s\d]))*/g;
 const EXTENSION = /^[\s,;(]*(?:ext(?:ension|n)?\.?|x|#)\s*(\d{1,6})/i;

@@ -3,4 +3,4 @@
 import {h} from './dom.js';
 
 export const privacyLink = () =>
-  h('p', {class: 'soft small privacy-link'}, h('a', {href: '/privacy', target: '_blank'}, 'What happens to your data'));
+  h('p', {class: 'soft small privacy-link'}, h('a', {href: '/privacy', target: '_blank'}, 'How we use your data'));

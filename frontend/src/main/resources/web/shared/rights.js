@@ -1,4 +1,5 @@
-// What the account may do now. Pages use it to leave out what the API would refuse. It can change during a session.
+// The logged-in account's current permissions, which can change during a session. Pages use them to hide actions that the API
+// would reject.
 
 import {account, get} from './api.js';
 

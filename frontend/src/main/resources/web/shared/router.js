@@ -1,5 +1,5 @@
-// Chooses the view by the address's fragment: #/name/argument?query. The server never sees it, the back button
-// works, and a reload shows the same view. A view can also stand under a path of its own: see showAs.
+// Chooses the view from the URL fragment: #/name/argument?query. The server never sees the fragment, the back button works, and
+// a reload shows the same view. A view can also have a path of its own: see showAs.
 
 import {fill, h} from './dom.js';
 import {failed, loading} from './states.js';
@@ -115,7 +115,7 @@ export function start(main, views, title, served = null) {
 
 const isRepeat = ({oldURL, newURL}) => new URL(oldURL).pathname !== new URL(newURL).pathname;
 
-export const progress = (text = 'Loading …') =>
+export const progress = (text = 'Loading…') =>
   h('div', {class: 'progress', role: 'status'}, h('progress', {'aria-label': text}), h('p', {}, text));
 
 /** Shows an error with ways to continue. */
@@ -124,5 +124,5 @@ export function failure(problem, again) {
     console.error(problem);
   }
   return failed(problem, again, problem.status === 404 ? 'Not found' : 'Something went wrong',
-    h('a', {href: '#/', class: 'button quiet'}, 'Back to the start'));
+    h('a', {href: '#/', class: 'button quiet'}, 'Back to home'));
 }

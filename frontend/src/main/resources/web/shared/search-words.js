@@ -1,4 +1,4 @@
-// A text as words to search for or in. Case, accents and apostrophes do not matter, and "and" is no word.
+// Splits text into words for searching, and matches them. Case, accents, apostrophes and the word "and" are ignored.
 
 /** Letters whose stroke or second half is no accent to Unicode. */
 const PLAIN = {ø: 'o', ł: 'l', đ: 'd', ð: 'd', ı: 'i', æ: 'ae', œ: 'oe', ß: 'ss', ς: 'σ'};

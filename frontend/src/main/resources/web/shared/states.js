@@ -1,4 +1,4 @@
-// What a view shows while it has nothing else: empty, loading or failed.
+// The empty, loading and error states of a view.
 
 import {complaint, h} from './dom.js';
 
@@ -11,7 +11,7 @@ export const empty = (iconName, lead, hint = '', ...actions) =>
     actions.some(Boolean) && h('p', {class: 'actions'}, actions));
 
 /** Grey shapes in the place of a whole view that is loading. Screen readers get a heading. */
-export const loading = (text = 'Loading …') =>
+export const loading = (text = 'Loading…') =>
   h('div', {class: 'skeleton', role: 'status'}, h('div'), h('div'), h('div'), h('div'), h('h1', {class: 'unseen'}, text));
 
 /** Says what went wrong, and offers to try again. `title` makes it a whole view; `other` is another way on. */

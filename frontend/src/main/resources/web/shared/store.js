@@ -1,5 +1,5 @@
-// Stores data in this browser, with a prefix for its names. If storage is switched off or full, the data is kept
-// as long as the page is open.
+// Stores data in localStorage under a common key prefix. If storage is disabled or full, the data is kept in memory while the
+// page is open.
 
 const PREFIX = 'grapevine.';
 const fallback = new Map();

@@ -1,5 +1,5 @@
-// Keeps a list of orders up to date from the stream's changes. The stream can lag behind this tab's own commands, so the
-// answer to a command replaces what the stream says about that order until the stream has caught up.
+// Keeps a list of orders up to date from the event stream. The stream can lag behind this tab's own commands, so a command's
+// response overrides the streamed version of that order until the stream catches up.
 
 import {get, onCommand} from './api.js';
 import {isOver} from './format.js';

@@ -1,4 +1,4 @@
-// A shop's QR code, and the sheets to print it on.
+// A shop's QR code, and the printable counter sign and leaflets that carry it.
 
 import {printSheet} from '../orders/kitchen-print.js';
 import {button, h, parts} from '../shared/dom.js';
@@ -9,11 +9,11 @@ const LEAFLETS_A_SHEET = 4;
 
 export const qrPath = shop => `/r/${shop.address}/qr.svg`;
 
-export const qrCode = shop => h('img', {class: 'qr', src: qrPath(shop), alt: `QR code of ${shop.url}`, width: 192, height: 192});
+export const qrCode = shop => h('img', {class: 'qr', src: qrPath(shop), alt: `QR code for ${shop.url}`, width: 192, height: 192});
 
 /** @param about the restaurant's profile, with its `opening` */
 export const printButtons = (shop, about) => [
-  button('Print for the counter', () => printCards(shop, about, 1), {id: 'print-counter'}),
+  button('Print counter sign', () => printCards(shop, about, 1), {id: 'print-counter'}),
   button('Print leaflets', () => printCards(shop, about, LEAFLETS_A_SHEET), {id: 'print-leaflets'}),
 ];
 

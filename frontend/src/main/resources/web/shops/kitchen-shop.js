@@ -1,4 +1,4 @@
-// A restaurant's shop, for its owner: the link and its QR code, the address, the colour, the logo and the cover.
+// The owner's settings for the online shop: its link and QR code, web address, colour, logo and cover photo.
 
 import {photoField} from '../photos/upload.js';
 import {saving, tick} from '../restaurants/kitchen-form.js';
@@ -30,32 +30,32 @@ export async function shopView({argument: id, leaving}) {
     h('h1', {}, 'Shop'), link,
     h('section', {class: 'panel editor', id: 'shop-pictures'}, h('h2', {}, 'Pictures'),
       photo('logo', 'Logo', 'A square picture works best. It is saved as soon as you choose it.'),
-      h('div', {id: 'cover'}, photo('cover', 'Cover',
-        'A wide photo of your food. It tops your shop, cut as shown here on a screen like this one. It also shows when somebody shares your link.'))),
+      h('div', {id: 'cover'}, photo('cover', 'Cover photo',
+        'A wide photo of your food. It appears at the top of your shop, cropped as shown here on a screen of this size. It is also shown when someone shares your link.'))),
     colourForm(shop, change), addressForm(shop, change),
   ];
 }
 
 function linkOf(shop, about) {
-  const link = field('The link to your shop', {id: 'shop-url', readonly: true, value: shop.url, onfocus: () => link.input.select()});
+  const link = field('Your shop link', {id: 'shop-url', readonly: true, value: shop.url, onfocus: () => link.input.select()});
   const [copy, said] = copying(link.input, 'link');
   return [
-    h('h2', {}, 'Send people here'), link,
+    h('h2', {}, 'Share your shop'), link,
     isThisMachine(new URL(shop.url).hostname) && notice('warn', h('p', {},
-      'This link and its code open only on this computer. Before you print them, an operator must enter the public address in the office, under Settings.')),
+      'This link and its QR code only work on this computer. Before you print them, an operator must enter the public address in the office, under Settings.')),
     h('p', {class: 'actions'}, copy, h('a', {class: 'button', id: 'to-shop', href: `/r/${shop.address}`, target: '_blank'}, 'Open your shop'), said),
     qrCode(shop),
     h('p', {class: 'actions'}, printButtons(shop, about),
-      h('a', {class: 'button quiet', href: qrPath(shop), download: `${shop.address}.svg`}, 'Download the code')),
+      h('a', {class: 'button quiet', href: qrPath(shop), download: `${shop.address}.svg`}, 'Download QR code')),
   ];
 }
 
 function colourForm(shop, change) {
-  const own = tick('Use a colour of our own', {id: 'own-colour', checked: Boolean(shop.colour)});
+  const own = tick('Use our own brand colour', {id: 'own-colour', checked: Boolean(shop.colour)});
   const colour = field('Colour', {id: 'colour', type: 'color', value: shop.colour ?? usualColour(), oninput: () => (own.input.checked = true)},
-    'Buttons get this colour. Their text turns black or white, so that everybody can read it.');
+    'Buttons use this colour, with black or white text to keep them readable.');
   return saving({
-    id: 'shop-colour', label: 'Save the colour', fields: () => ({'/colour': colour}),
+    id: 'shop-colour', label: 'Save colour', fields: () => ({'/colour': colour}),
     read: () => ({colour: own.input.checked ? colour.input.value : ''}),
     save: async (wanted, key) => {
       await change(wanted, key);
@@ -65,15 +65,15 @@ function colourForm(shop, change) {
 }
 
 function addressForm(shop, change) {
-  const address = field('The end of your link', {id: 'shop-address', required: true, value: shop.address, autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'},
-    'Such as nonnas-pizza. Links and codes with a former address keep working.');
+  const address = field('Last part of your link', {id: 'shop-address', required: true, value: shop.address, autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'},
+    'For example, nonnas-pizza. Links and QR codes with an old address will keep working.');
   return saving({
-    id: 'address', label: 'Save the address', fields: () => ({'/address': address}),
+    id: 'address', label: 'Save address', fields: () => ({'/address': address}),
     read: () => ({address: address.input.value}),
     save: async (wanted, key) => {
       const changed = await change(wanted, key);
       address.input.value = changed.address;
       return `Saved. Your link is ${changed.url}`;
     },
-  }, h('h2', {}, 'Address'), address);
+  }, h('h2', {}, 'Web address'), address);
 }

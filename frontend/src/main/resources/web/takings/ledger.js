@@ -1,4 +1,4 @@
-// What a restaurant looks up afterwards: an order of today or before, and the takings of a day, a month or a year.
+// The kitchen's History view: a search of past orders, and the takings for a day, a month or a year.
 
 import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
@@ -17,7 +17,7 @@ const MONTH_DAYS = 31;
 export function ledgerView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const sums = may('MANAGE', id) ? takings(path, leaving) : null;
-  return [h('h1', {}, 'Past orders'), finding(path, leaving, () => sums?.look()), sums];
+  return [h('h1', {}, 'Order history'), finding(path, leaving, () => sums?.look()), sums];
 }
 
 /** @param changed is called when an order has changed while it was open */
@@ -26,7 +26,7 @@ function finding(path, leaving, changed) {
   const found = h('ul', {class: 'plain', id: 'found', 'aria-live': 'polite'});
   const more = h('p');
   const look = async cursor => {
-    fill(more, progress('Searching …'));
+    fill(more, progress('Searching…'));
     await trying(more, async () => {
       const page = await get(withQuery(`${path}/orders/search`, {q: words.input.value.trim(), cursor}), {signal: leaving});
       found.append(...page.items.map(order => row(order, changed)));
@@ -37,7 +37,7 @@ function finding(path, leaving, changed) {
   return h('form', {class: 'panel', onsubmit: submitted(() => {
     fill(found);
     look('');
-  })}, h('h2', {}, 'Find an order'), words, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Find')), found, more);
+  })}, h('h2', {}, 'Find an order'), words, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Search')), found, more);
 }
 
 function row(first, changed) {
@@ -71,9 +71,9 @@ function takings(path, leaving) {
   const sums = h('div', {id: 'takings', 'aria-live': 'polite'});
   const range = () => ({from: from.input.value, to: to.input.value});
   const look = async () => {
-    fill(sums, progress('Adding up …'));
+    fill(sums, progress('Calculating…'));
     await trying(sums, async () => {
-      await inParts(path, range(), leaving, until => fill(sums, progress(`Adding up … ${until}`)));
+      await inParts(path, range(), leaving, until => fill(sums, progress(`Calculating… ${until}`)));
       fill(sums, table(await get(withQuery(`${path}/takings`, range()), {signal: leaving})));
     });
   };
@@ -88,9 +88,9 @@ function takings(path, leaving) {
   });
   look();
   const form = h('form', {class: 'panel', onsubmit: submitted(look)},
-    h('h2', {}, 'Takings'), h('p', {class: 'soft small'}, 'A day ends at 04:00 in London.'), h('div', {class: 'pair'}, from, to),
+    h('h2', {}, 'Takings'), h('p', {class: 'soft small'}, 'Each trading day ends at 04:00 UK time.'), h('div', {class: 'pair'}, from, to),
     h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Show'), choose('Today', now), choose('This month', `${now.slice(0, 8)}01`),
-      choose('This year', `${now.slice(0, 5)}01-01`), button('Download the orders (CSV)', download, {id: 'download'})), sums);
+      choose('This year', `${now.slice(0, 5)}01-01`), button('Download orders (CSV)', download, {id: 'download'})), sums);
   return Object.assign(form, {look});
 }
 
@@ -113,18 +113,18 @@ function table(sum) {
   // The list of dishes has only those that were sold most.
   const dishesPence = sum.totalPence + sum.discountPence - sum.deliveryFeePence - (sum.serviceFeePence ?? 0) - sum.tipPence;
   return [
-    h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, h('span', {class: 'unseen'}, 'Kind')), h('th', {class: 'figure'}, 'Number'), h('th', {class: 'figure'}, 'Sum'))),
+    h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, h('span', {class: 'unseen'}, 'Type')), h('th', {class: 'figure'}, 'Count'), h('th', {class: 'figure'}, 'Amount'))),
       h('tbody', {}, line('Completed orders', sum.orders, sum.totalPence), sum.services.map(each => line(SERVICES[each.service], each.orders, each.totalPence))),
-      h('tbody', {id: 'parts'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'The total is made up of')),
+      h('tbody', {id: 'parts'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'Breakdown')),
         line(hasFees ? 'Dishes' : 'Dishes and service fees', '', dishesPence),
         line('Delivery fees', '', sum.deliveryFeePence), sum.serviceFeePence > 0 && line('Service fees', '', sum.serviceFeePence),
         // A plain minus would show nothing as -£0.00.
         line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence)),
       sum.money && cashBook(sum)),
     sum.money && afterwards(sum),
-    h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
+    h('p', {class: 'small'}, `${plural(sum.open, 'order')} still open, ${sum.lost} not completed: expired, rejected, cancelled or not delivered.`),
     sum.money && drivers(sum.money.drivers),
-    sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Sum'))),
+    sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Amount'))),
       h('tbody', {}, sum.dishes.map(dish => line(dishName(dish), dish.quantity, dish.totalPence)))),
   ];
 }
@@ -133,26 +133,26 @@ function table(sum) {
 const cashBook = ({totalPence, money: {ways, toCardsPence, byHandPence, leftPence}}) => (ways.length > 0 || totalPence > 0) && h('tbody', {id: 'ways'},
   h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'Money in and out')),
   ways.map(each => line(WAYS[each.way], each.orders, each.totalPence)),
-  toCardsPence > 0 && line('Refunded to cards', '', -toCardsPence), byHandPence > 0 && line('Given back by hand', '', -byHandPence),
-  line(h('strong', {}, 'Left'), '', leftPence));
+  toCardsPence > 0 && line('Refunded to cards', '', -toCardsPence), byHandPence > 0 && line('Refunded manually', '', -byHandPence),
+  line(h('strong', {}, 'Net takings'), '', leftPence));
 
 function afterwards({totalPence, money: {leftPence, underWayPence, owedPence, overpaidPence, unpaidPence}}) {
   const more = leftPence - totalPence;
   return h('div', {id: 'refunds'},
-    more > 0 && h('p', {}, `That is ${money(more)} more than the completed orders: some money has yet to go back, or is for orders that are not completed.`),
-    more < 0 && h('p', {}, `That is ${money(-more)} less than the completed orders: some money was refunded, or has not been taken.`),
-    underWayPence > 0 && h('p', {}, `Refunds under way, not taken off yet: ${money(underWayPence)}.`),
+    more > 0 && h('p', {}, `Net takings are ${money(more)} more than the completed orders: some money is still to be refunded, or is for orders that are not completed.`),
+    more < 0 && h('p', {}, `Net takings are ${money(-more)} less than the completed orders: some money was refunded or has not been collected.`),
+    underWayPence > 0 && h('p', {}, `Pending refunds, not yet deducted: ${money(underWayPence)}.`),
     owedPence > 0 && notice('bad', h('p', {}, `You owe customers ${money(owedPence)}, because refunds have failed.`)),
-    overpaidPence > 0 && notice('warn', h('p', {}, `Give back ${money(overpaidPence)}: it was paid at the door for orders that were corrected later.`)),
+    overpaidPence > 0 && notice('warn', h('p', {}, `Refund ${money(overpaidPence)}: customers overpaid in person for orders that were corrected later.`)),
     unpaidPence > 0 && notice('warn', h('p', {}, `${WAYS.UNPAID}: ${money(unpaidPence)}.`)));
 }
 
 const drivers = all => all.length > 0 && [
-  h('h2', {}, 'To hand in'),
-  h('p', {class: 'soft small'}, 'All that each driver has collected at doors, with tips and fees.'),
+  h('h2', {}, 'Collected by drivers'),
+  h('p', {class: 'soft small'}, 'What each driver has to hand in, including tips and fees.'),
   h('table', {id: 'hand-in', class: 'small'},
-    h('thead', {}, h('tr', {}, h('th', {}, 'Driver'), ['Cash', 'Card', 'Not stated'].map(title => h('th', {class: 'figure'}, title)))),
+    h('thead', {}, h('tr', {}, h('th', {}, 'Driver'), ['Cash', 'Card', 'Not recorded'].map(title => h('th', {class: 'figure'}, title)))),
     h('tbody', {}, [...all].sort((a, b) => (a.name ?? '').localeCompare(b.name ?? '')).map(each => h('tr', {},
-      h('th', {scope: 'row'}, h('bdi', {}, each.name ?? 'Not known'), ` (${each.orders})`),
+      h('th', {scope: 'row'}, h('bdi', {}, each.name ?? 'Unknown'), ` (${each.orders})`),
       [each.cashPence, each.cardPence, each.notStatedPence].map(pence => h('td', {class: 'figure'}, money(pence))))))),
 ];

@@ -1,11 +1,11 @@
-// A receipt as it is shown and printed, with the styles of receipt.css.
+// Renders a receipt for the screen and for printing. It needs receipt.css.
 
 import {button, h} from '../shared/dom.js';
 import {dishName, fullDate, money, statusText, typed} from '../shared/format.js';
 import {WAYS} from './ways.js';
 
 const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
-const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded by the restaurant itself', FAILED: 'Refund failed, still owed'};
+const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded directly by the restaurant', FAILED: 'Refund failed, still owed'};
 /** With more rows than this, the print is smaller. */
 const ROWS_IN_LARGE_PRINT = 18;
 
@@ -39,7 +39,7 @@ function goods({lines, seller}) {
 }
 
 const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
-  sum('Dishes', receipt.subtotalPence),
+  sum('Subtotal', receipt.subtotalPence),
   [['Discount', -receipt.discountPence], ['Delivery', receipt.deliveryFeePence], ['Service fee', receipt.serviceFeePence], ['Tip', receipt.tipPence]]
     .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
   sum('Total', receipt.totalPence, {class: 'total'})));

@@ -1,9 +1,9 @@
-// The ways in which an order was paid, as takings and receipts name them.
+// The labels of the payment methods in takings and on receipts.
 
 export const WAYS = {
   CASH: 'Paid in cash',
   CARD_AT_DOOR: 'Paid by card at the door',
-  AT_DOOR: 'Paid at the door, not stated how',
+  AT_DOOR: 'Paid at the door, method not recorded',
   ONLINE: 'Paid online',
   UNPAID: 'Handed over without payment',
 };

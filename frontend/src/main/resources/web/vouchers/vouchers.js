@@ -1,4 +1,4 @@
-// Makes, lists and ends vouchers: those of one restaurant, or all of them for an operator.
+// Creates, lists and deactivates vouchers: one restaurant's, or all vouchers for an operator.
 
 import {saving} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
@@ -21,22 +21,22 @@ export async function vouchersPanel(path, leaving) {
   };
   const showAgain = code => show(code).catch(problem => fill(list, complaint(problem)));
   await show();
-  return [form(path, showAgain), h('h2', {}, 'Vouchers so far'), path === ALL && byCode(showAgain), list];
+  return [form(path, showAgain), h('h2', {}, 'Existing vouchers'), path === ALL && byCode(showAgain), list];
 }
 
 function form(path, made) {
   const uses = {type: 'number', min: 1, max: USES_MAX, inputmode: 'numeric'};
   const code = field('Code', {id: 'voucher-code', required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
-    '3 to 32 letters, digits and dashes, like PIZZA-5.');
-  const amount = field('Pounds off the dishes', {id: 'voucher-pounds', ...pounds(undefined, {minPence: 1})});
-  const limit = field('Uses in all', {id: 'voucher-limit', ...uses, required: true});
-  const each = field('Uses for each customer', {id: 'voucher-each', ...uses}, 'Leave it empty for no limit.');
+    '3 to 32 letters, digits and dashes, such as PIZZA-5.');
+  const amount = field('Discount off the subtotal (£)', {id: 'voucher-pounds', ...pounds(undefined, {minPence: 1})});
+  const limit = field('Total uses', {id: 'voucher-limit', ...uses, required: true});
+  const each = field('Uses per customer', {id: 'voucher-each', ...uses}, 'Leave blank for no limit.');
   const element = saving({
-    id: 'voucher', label: 'Make the voucher',
+    id: 'voucher', label: 'Create voucher',
     fields: () => ({'/code': code, '/discountPence': amount, '/limit': limit, '/limitPerCustomer': each}),
     read: () => {
       if (Number(each.input.value) > Number(limit.input.value)) {
-        each.say('This cannot be more than the uses in all.');
+        each.say('This cannot be more than the total uses.');
         return null;
       }
       return {code: code.input.value, discountPence: penceOf(amount), limit: Number(limit.input.value),
@@ -48,7 +48,7 @@ function form(path, made) {
       await made();
       return `Customers can use ${voucher.code} from now on.`;
     },
-  }, h('h2', {}, 'A new voucher'), h('p', {class: 'hint'}, path === ALL ? 'It is valid at all restaurants.' : 'It is valid only at your restaurant.'),
+  }, h('h2', {}, 'New voucher'), h('p', {class: 'hint'}, path === ALL ? 'Valid at all restaurants.' : 'Valid only at your restaurant.'),
   h('div', {class: 'pair'}, code, amount, limit, each));
   return element;
 }
@@ -65,7 +65,7 @@ function row(first, saysWhere) {
   const said = h('div');
   const place = saysWhere && where(first.restaurantId);
   const end = async () => {
-    if (await confirmed(`End ${first.code}?`, 'No new order can use it, and the code cannot be used again. Orders that have it keep it.', 'End it', 'Keep it')) {
+    if (await confirmed(`Deactivate ${first.code}?`, 'New orders will not be able to use it, and the code cannot be reused. Existing orders keep their discount.', 'Deactivate', 'Keep active')) {
       await trying(said, async () => {
         show(await remove(`${ALL}/${first.code}`));
         element.focus();
@@ -74,8 +74,8 @@ function row(first, saysWhere) {
   };
   const show = ({code, discountPence, used, limit, limitPerCustomer, ended}) => fill(element,
     h('div', {class: 'row'}, h('h3', {}, `${code}: ${money(discountPence)} off`),
-      ended ? h('span', {class: 'tag'}, 'Ended') : button('End', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `End ${code}`})),
-    h('p', {}, `Used ${used} of ${plural(limit, 'time')}`, limitPerCustomer && `, at most ${limitPerCustomer} for each customer`, '.'),
+      ended ? h('span', {class: 'tag'}, 'Inactive') : button('Deactivate', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `Deactivate ${code}`})),
+    h('p', {}, `Used ${used} of ${plural(limit, 'time')}`, limitPerCustomer && `, at most ${limitPerCustomer} per customer`, '.'),
     place, !ended && said);
   return show(first);
 }

@@ -1,10 +1,10 @@
-// The last deliveries of one webhook.
+// The recent deliveries of one webhook, with buttons to resend them.
 
 import {get, post, wait} from '../shared/api.js';
 import {fill, h} from '../shared/dom.js';
 import {clock, plural, when} from '../shared/format.js';
 
-const STATES = {WAITING: ['warn', 'Waiting'], SENDING: ['', 'Being sent'], DELIVERED: ['good', 'Delivered'], GIVEN_UP: ['bad', 'Given up']};
+const STATES = {WAITING: ['warn', 'Waiting'], SENDING: ['', 'Being sent'], DELIVERED: ['good', 'Delivered'], GIVEN_UP: ['bad', 'Failed']};
 /** A try takes at most 15 seconds. */
 const LOOKS_MAX = 40;
 const LOOK_MILLIS = 500;
@@ -19,7 +19,7 @@ export function deliveries(path, action, tried, leaving) {
   const element = h('div', {'data-deliveries': true, tabindex: -1});
   const ask = () => get(`${path}/deliveries`, {signal: leaving});
   const show = ({items}) => fill(element,
-    h('p', {class: 'soft small', role: 'status'}, items.length === 0 ? 'Nothing was sent yet.' : `As of ${clock(Date.now())}. Only the last hundred are shown.`),
+    h('p', {class: 'soft small', role: 'status'}, items.length === 0 ? 'Nothing has been sent yet.' : `As of ${clock(Date.now())}. Only the last hundred are shown.`),
     h('ul', {class: 'plain'}, items.map(row)));
   /** Shows the answer, and looks again until the delivery has had more tries than these. */
   const follow = async (first, id, tries) => {
@@ -36,8 +36,8 @@ export function deliveries(path, action, tried, leaving) {
   const row = ({id, type, timestamp, orderNumber, state, tries, nextTryAt, note}) => h('li', {class: 'person', 'data-delivery': id},
     h('strong', {}, orderNumber && `${orderNumber}: `, type),
     h('span', {class: `tag ${STATES[state]?.[0] ?? ''}`}, STATES[state]?.[1] ?? state),
-    h('span', {class: 'soft small'}, `${when(timestamp)}, ${plural(tries, 'try', 'tries')}. `, note, nextTryAt && ` Next try: ${when(nextTryAt)}.`),
-    action('Send again', 'resend', async () => follow(await post(`${path}/deliveries/${id}/resend`), id, tries)));
+    h('span', {class: 'soft small'}, `${when(timestamp)}, ${plural(tries, 'attempt')}. `, note, nextTryAt && ` Next attempt: ${when(nextTryAt)}.`),
+    action('Resend', 'resend', async () => follow(await post(`${path}/deliveries/${id}/resend`), id, tries)));
   return {
     element,
     load: async () => show(await ask()),

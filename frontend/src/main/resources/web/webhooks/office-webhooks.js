@@ -11,19 +11,19 @@ export async function officeWebhooksView({leaving}) {
   const [panel, {addresses}] = await Promise.all([webhooksPanel(undefined, leaving), get(EXCEPTIONS, {signal: leaving})]);
   return [
     h('h1', {}, 'Webhooks'),
-    h('p', {class: 'soft'}, 'These are told of the orders of all restaurants, as a fleet needs it. Those of one restaurant are in its kitchen.'),
+    h('p', {class: 'soft'}, 'These webhooks receive order events from all restaurants, for example for a delivery fleet. A single restaurant’s webhooks are on its kitchen page.'),
     panel, exceptions(addresses)];
 }
 
 function exceptions(addresses) {
   const lines = field('Hosts and ports', {id: 'exception-lines', tag: 'textarea', rows: 3, value: addresses.join('\n'), autocapitalize: 'off', spellcheck: 'false'},
-    'One on each line, such as till.lan:8080. Every owner can then send webhooks to any path there, also by plain http.');
+    'One per line, such as till.lan:8080. Every owner can then send webhooks to any path on these hosts, even over plain http.');
   return saving({
-    id: 'exceptions', label: 'Save the exceptions',
+    id: 'exceptions', label: 'Save exceptions',
     read: () => ({addresses: lines.input.value.split(/[\s,]+/).filter(Boolean)}),
     save: async (wanted, key) => {
       lines.input.value = (await put(EXCEPTIONS, wanted, {key})).addresses.join('\n');
-      return 'Saved. It counts from the next try of each delivery.';
+      return 'Saved. This applies from the next attempt of each delivery.';
     },
-  }, h('h2', {}, 'Exceptions'), h('p', {}, 'Webhooks go only to public addresses, by https. Name here what they may call besides.'), lines);
+  }, h('h2', {}, 'Exceptions'), h('p', {}, 'Webhooks are only sent to public addresses over https. List any other hosts they may call here.'), lines);
 }

@@ -10,14 +10,14 @@ const ALL = '/v1/webhooks';
 const TYPES = ['placed', 'accepted', 'expired', 'rejected', 'cancelled', 'preparing', 'ready', 'out_for_delivery', 'delivery_failed', 'completed',
   'delayed', 'shortened', 'handed_over', 'taken_back', 'claimed', 'unclaimed', 'refund', 'refund_failed', 'payment_released'];
 const STOPPED = {
-  OFF: 'Somebody has switched it off, or its receiver has answered 410. What happens meanwhile is never sent.',
-  OWNER_CHANGED: 'The restaurant’s owner has changed, so it gets nothing any more. Remove it, and add a new one if you need it.',
-  KEY_REPLACED: 'The cluster key was replaced, so its secret no longer works. Remove it, and add a new one.',
+  OFF: 'This webhook was disabled, either manually or because the endpoint returned 410. Events that happen while it is disabled are never sent.',
+  OWNER_CHANGED: 'The restaurant’s owner has changed, so this webhook no longer receives events. Remove it, and add a new one if you need it.',
+  KEY_REPLACED: 'The cluster key was replaced, so this webhook’s signing secret no longer works. Remove it, and add a new one.',
 };
 
 export const webhooksView = async ({argument: id, leaving}) => [
   h('h1', {}, 'Webhooks'),
-  h('p', {class: 'soft'}, 'A webhook tells another program, such as your till, what happens to your orders.'),
+  h('p', {class: 'soft'}, 'A webhook sends order events to other software, such as your till.'),
   await webhooksPanel(id, leaving)];
 
 /** @param restaurantId undefined for all restaurants */
@@ -33,14 +33,14 @@ export async function webhooksPanel(restaurantId, leaving) {
 }
 
 function form(restaurantId, load) {
-  const url = field('The receiver’s address', {id: 'webhook-url', required: true, maxlength: 500, inputmode: 'url', autocomplete: 'off', autocapitalize: 'off'},
-    'It begins with https://. The receiver gets customers’ names, addresses and phone numbers.');
+  const url = field('Endpoint URL', {id: 'webhook-url', required: true, maxlength: 500, inputmode: 'url', autocomplete: 'off', autocapitalize: 'off'},
+    'Must start with https://. The endpoint receives customers’ names, addresses and phone numbers.');
   const ticks = TYPES.map(type => tick(type.replaceAll('_', ' '), {value: `order.${type}`}));
   const some = h('div', {class: 'ticks', hidden: true}, ticks);
-  const all = tick('All events, also those that later releases add', {id: 'all-events', checked: true, onchange: () => (some.hidden = all.input.checked)});
+  const all = tick('All events, including any added in future releases', {id: 'all-events', checked: true, onchange: () => (some.hidden = all.input.checked)});
   const wrong = h('p', {class: 'wrong', role: 'alert'});
   return saving({
-    id: 'webhook', label: 'Add the webhook',
+    id: 'webhook', label: 'Add webhook',
     read() {
       const types = all.input.checked ? undefined : ticks.filter(each => each.input.checked).map(each => each.input.value);
       wrong.textContent = types?.length === 0 ? 'Tick at least one event.' : '';
@@ -51,14 +51,14 @@ function form(restaurantId, load) {
       url.input.value = '';
       // The secret must be shown even if the list cannot be read.
       const more = await load().then(() => '', () => ' Reload the page later to see it in the list.');
-      return [`Added. It is told of orders that are placed from now on.${more}`, secretBox(secret)];
+      return [`Webhook added. It will receive events for orders placed from now on.${more}`, secretBox(secret)];
     },
-  }, h('h2', {}, 'A new webhook'), url, h('fieldset', {}, h('legend', {}, 'What it is told'), all, some, wrong));
+  }, h('h2', {}, 'New webhook'), url, h('fieldset', {}, h('legend', {}, 'Events to send'), all, some, wrong));
 }
 
 function secretBox(value) {
-  const secret = field('Its secret', {id: 'webhook-secret', readonly: true, value, onfocus: () => secret.input.select()},
-    'Enter it in the receiving program now. It is not shown again.');
+  const secret = field('Signing secret', {id: 'webhook-secret', readonly: true, value, onfocus: () => secret.input.select()},
+    'Enter it in the receiving software now. It will not be shown again.');
   return h('div', {}, secret, h('p', {class: 'actions'}, copying(secret.input, 'secret')));
 }
 
@@ -75,18 +75,18 @@ function card(first, ask, removed, leaving) {
   const last = deliveries(path, action, async () => show(ownIn(await ask())), leaving);
   const turn = on => async () => show(ownIn(await put(path, {on}))).focus();
   const drop = async () => {
-    if (await confirmed('Remove this webhook?', 'It gets nothing more, not even what is waiting. A new one has another secret.', 'Remove', 'Keep')) {
+    if (await confirmed('Remove this webhook?', 'No more events will be sent to it, including pending ones. A new webhook will have a different signing secret.', 'Remove', 'Keep')) {
       removed(await remove(path));
     }
   };
   const show = ({url, types, state}) => fill(head,
-    h('div', {class: 'row'}, h('h2', {}, url), h('span', {class: `tag ${state === 'ON' ? 'good' : 'warn'}`}, state === 'ON' ? 'On' : 'Off')),
+    h('div', {class: 'row'}, h('h2', {}, url), h('span', {class: `tag ${state === 'ON' ? 'good' : 'warn'}`}, state === 'ON' ? 'Enabled' : 'Disabled')),
     h('p', {class: 'soft small'}, types ? types.join(', ') : 'All events'),
     STOPPED[state] && h('p', {}, STOPPED[state]),
     h('p', {class: 'actions'},
-      action('Show the deliveries', 'deliveries', last.load),
-      state === 'ON' && [action('Send a test', 'test', last.test), action('Switch off', 'off', turn(false))],
-      state === 'OFF' && action('Switch on', 'on', turn(true)),
+      action('View deliveries', 'deliveries', last.load),
+      state === 'ON' && [action('Send test event', 'test', last.test), action('Disable', 'off', turn(false))],
+      state === 'OFF' && action('Enable', 'on', turn(true)),
       action('Remove', 'remove', drop)));
   return h('li', {class: 'panel editor webhook', 'data-webhook': first.id}, show(first), said, last.element);
 }

@@ -5,11 +5,11 @@ import {couriers, couriersView} from './office/accounts.js';
 import {erasuresView} from './office/erasures.js';
 import {findView, searchBox} from './office/find.js';
 import {inviteView} from './office/invite.js';
-import {dataView, eraseView} from './office/letters.js';
+import {dataView, eraseView} from './office/data-requests.js';
 import {mailView} from './office/mail.js';
 import {moneyNotices, moneyView} from './office/money.js';
 import {stuckOrders} from './office/orders.js';
-import {recordView} from './office/record.js';
+import {auditLogView} from './office/audit-log.js';
 import {retentionHint} from './office/retention.js';
 import {fileStep, setUpView, unfinished} from './office/set-up.js';
 import {settingsView} from './office/settings.js';
@@ -70,7 +70,7 @@ const VIEWS = {
   erasures: erasuresView,
   data: dataView,
   erase: eraseView,
-  record: recordView,
+  record: auditLogView,
   settings: settingsView,
   'set-up': setUpView,
   dish: dishView,

@@ -1,15 +1,14 @@
 // The dialog in which the logged-in user changes their password.
 
 import {account, put} from '../shared/api.js';
-import {answerOf, button, complaint, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
+import {answerOf, button, checkbox, complaint, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {forgotten} from './forgotten.js';
 
 export function changePassword() {
   const old = field('Current password', {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
   const next = field('New password', {id: 'new-password', type: 'password', required: true, autocomplete: 'new-password'},
     'Use at least 8 characters. Three words are easy to remember.');
-  const shown = h('label', {class: 'choice'},
-    h('input', {type: 'checkbox', onchange: event => (next.input.type = event.target.checked ? 'text' : 'password')}), 'Show the new password');
+  const shown = checkbox('Show the new password', {onchange: event => (next.input.type = event.target.checked ? 'text' : 'password')});
   const said = h('div', {'aria-live': 'assertive'});
   const press = h('button', {type: 'submit', class: 'main', id: 'save-password'}, 'Change password');
   const close = label => button(label, () => dialog.close(), {class: 'quiet', 'data-do': 'close'});

@@ -104,7 +104,7 @@ export class TestOrders {
   }
 }
 
-export class Refused extends Error {}
+class Refused extends Error {}
 
 /** What is in these tokens. One that is refused, because the cluster has begun anew, has nothing. */
 async function contentOf(tokens) {

@@ -3,7 +3,7 @@
 import {Problem} from '../shared/api.js';
 import {button, fill, h, notice} from '../shared/dom.js';
 import {askPermission} from './push-browser.js';
-import {isOn, renew, switchOff, switchOn} from './push-wishes.js';
+import {isOn, renew, switchOff, switchOn} from './push-preferences.js';
 
 const NO_SERVICE = 'Your browser could not reach its notification service. Try again outside private browsing, or keep this page open.';
 

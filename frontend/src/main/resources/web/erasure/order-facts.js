@@ -6,7 +6,7 @@ import {facts, list, text} from './facts.js';
 
 /** How the servers and the restaurant handle an order. It says nothing about a person, and only the JSON has it. */
 const TECHNICAL = ['settled', 'durability', 'restaurantId', 'courier', 'drivers', 'handedOver', 'answerBy', 'arrival', 'mentionsAllergy'];
-const WAYS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Card online'};
+const METHOD_LABELS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Card online'};
 const AT_STRIPE = {UNPAID: 'Not paid', HELD: 'Held on the card', TAKEN: 'Charged', RELEASING: 'Being released', RELEASED: 'Released'};
 
 const amount = label => [label, pence => pence !== 0 && money(pence)];
@@ -37,7 +37,7 @@ const LABELS = {
   serviceFeePence: amount('Service fee'),
   tipPence: amount('Tip'),
   totalPence: ['Total', money],
-  method: ['Payment method', method => WAYS[method] ?? word(method)],
+  method: ['Payment method', method => METHOD_LABELS[method] ?? word(method)],
   paid: 'Paid in full',
   toCollectPence: amount('Due on delivery or collection'),
   collectedPence: amount('Collected'),

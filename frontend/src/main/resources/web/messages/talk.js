@@ -1,7 +1,7 @@
 // The chat about an order: the list of messages and the form for sending one.
 
 import {get, newKey, post} from '../shared/api.js';
-import {button, field, fill, h, notice} from '../shared/dom.js';
+import {button, every, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 
@@ -38,8 +38,7 @@ function messageList(path, leaving, roles, isMine, heard = undefined) {
       // It polls again soon, and the banner reports connection problems.
     }
   };
-  const timer = setInterval(look, LOOK_MILLIS);
-  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  every(LOOK_MILLIS, look, leaving);
   look();
   return {list, look};
 }

@@ -1,6 +1,7 @@
 // Polls for unread messages about the orders on the kitchen board, because the order stream does not include messages.
 
 import {get} from '../shared/api.js';
+import {every} from '../shared/dom.js';
 import {read, write} from '../shared/store.js';
 
 const LOOK_MILLIS = 8_000;
@@ -29,8 +30,7 @@ export function listen(ids, heard, leaving) {
     }
     isLooking = false;
   };
-  const timer = setInterval(look, LOOK_MILLIS);
-  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  every(LOOK_MILLIS, look, leaving);
   look();
   return order => ask(order, heard, leaving);
 }

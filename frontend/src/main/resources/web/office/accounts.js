@@ -4,7 +4,7 @@ import {account, get, put, remove} from '../shared/api.js';
 import {confirmed, fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
 import {address} from '../shared/router.js';
-import {letterLinks} from './letters.js';
+import {dataRequestLinks} from './data-requests.js';
 import {action, issued, saying, sought} from './parts.js';
 
 const APPROVALS = {WAITING: ['warn', 'Awaiting approval'], APPROVED: ['good', 'Approved'], WITHDRAWN: ['bad', 'Approval withdrawn']};
@@ -76,7 +76,7 @@ export function accountCard(first, decided = told => told) {
         approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? 'Block from public deliveries' : 'Reject') : 'Withdraw approval',
           false, `${name} cannot take public deliveries.`),
         reset, first.id !== account()?.id && end),
-      h('p', {class: 'actions'}, letterLinks({account: first.id})));
+      h('p', {class: 'actions'}, dataRequestLinks({account: first.id})));
   };
   return [show(first), said];
 }

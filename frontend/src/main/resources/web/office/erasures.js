@@ -17,14 +17,14 @@ export async function erasuresView({argument: id, leaving}) {
   const [first, settings] = await Promise.all([page(), get('/v1/settings', {signal: leaving})]);
   const row = erasure => h('li', {class: 'panel ticket', 'data-id': erasure.id}, card(erasure),
     h('p', {}, h('a', {href: address('erasures', erasure.id)}, erasure.stage === 'COMPLETE' ? 'Details' : 'View progress')));
-  return [h('h1', {}, 'Erasures'), h('div', {class: 'editor'}, retentionHint(settings), letterForm(),
+  return [h('h1', {}, 'Erasures'), h('div', {class: 'editor'}, retentionHint(settings), dataRequestForm(),
     h('section', {id: 'erasures'}, h('h2', {}, 'Erasure history'),
       h('p', {class: 'soft small'}, 'Most recently updated first. The ', h('a', {href: address('record', '', {kind: 'ERASURE'})}, 'audit log'), ' lists the erasures that operators requested.'),
       paged(first, page, row, 'Nothing has been erased yet.')))];
 }
 
 /** The search shows no deleted accounts, but their data is still there. */
-function letterForm() {
+function dataRequestForm() {
   const name = field('Username', {id: 'letter-account', required: true, maxlength: 100, autocomplete: 'off'}, 'This can be a deleted account.');
   const open = view => event => {
     event.preventDefault();

@@ -5,7 +5,7 @@ import {confirmed, field, fill, h, parts, select, submitted} from '../shared/dom
 import {typed} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {accountCard} from './accounts.js';
-import {orderChoice} from './letters.js';
+import {orderChoice} from './data-requests.js';
 import {orderCard} from './orders.js';
 import {action, issued, ringing, saying, sought} from './parts.js';
 import {stripeAccountForm} from './stripe-account.js';

@@ -1,6 +1,6 @@
 // The operator's order cards, and the lists of stuck orders.
 
-import {commander, courierOf, linesOf, withReason} from '../orders/cards.js';
+import {cancelForm, commander, courierOf, linesOf} from '../orders/cards.js';
 import {corrections} from '../orders/corrections.js';
 import {dueMark, moneyTrouble} from '../payments/due.js';
 import {receiptLink, refundPanel} from '../payments/refunds.js';
@@ -76,7 +76,7 @@ const actions = (order, ...more) =>
 function help(order, command, phoneOf) {
   const phone = h('span', {}, '…');
   phoneOf(order.restaurantId).then(found => fill(phone, found));
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason (shown to the customer)', reason => command('cancel', {reason}));
+  const cancel = cancelForm(order, command);
   return [h('p', {}, 'Restaurant: ', phone),
     actions(order, h('a', {href: `/kitchen${address('hours', order.restaurantId)}`}, 'Pause restaurant'), cancel.open), cancel.form];
 }

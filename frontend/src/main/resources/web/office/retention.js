@@ -1,8 +1,7 @@
 // The data retention setting, and the confirmation shown before a shorter period erases more data.
 
-import {tick} from '../restaurants/kitchen-form.js';
 import {get} from '../shared/api.js';
-import {confirmed, field, h, notice} from '../shared/dom.js';
+import {checkbox, confirmed, field, h, notice} from '../shared/dom.js';
 import {plural} from '../shared/format.js';
 import {address} from '../shared/router.js';
 
@@ -18,7 +17,7 @@ export const retentionHint = ({retentionMonths}) => !retentionMonths
 
 /** A group of the settings' form. */
 export function retentionChoice(months) {
-  const on = tick('Erase the personal data of old orders', {id: 'retention', checked: months > 0, onchange: () => turn()});
+  const on = checkbox('Erase the personal data of old orders', {id: 'retention', checked: months > 0, onchange: () => turn()});
   const kept = field('Retention period in months', {id: 'retention-months', inputmode: 'numeric', required: true, value: String(months || MONTHS_USUAL)},
     `From 1 to ${MONTHS_MAX}. With ${MONTHS_USUAL}, you can still look up an order from a year ago.`);
   const turn = () => (kept.hidden = kept.input.disabled = !on.input.checked);

@@ -5,7 +5,7 @@ import {hoursLine} from '../restaurants/hours-line.js';
 import {driversField} from '../restaurants/kitchen-drivers.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {fileReading} from '../restaurants/kitchen-menu-file.js';
-import {waysField} from '../restaurants/kitchen-payments.js';
+import {methodsField} from '../restaurants/kitchen-payments.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
@@ -100,7 +100,7 @@ function restaurant({known}) {
 async function hours({id}, signal) {
   const path = pathOf(id);
   const [{delivery}, terms, payments] = await Promise.all(['profile', 'terms', 'payments'].map(part => get(`${path}/${part}`, {signal})));
-  const ways = waysField(payments, true);
+  const ways = methodsField(payments, true);
   const line = hoursLine();
   line.input.required = true;
   const drivers = driversField('OWN');

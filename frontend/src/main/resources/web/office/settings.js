@@ -1,10 +1,10 @@
 // The operator's settings form: business type, public address, postcode look-ups, couriers, service fee and online payments.
 
-import {playgroundNotice} from '../payments/ways.js';
-import {saving, tick} from '../restaurants/kitchen-form.js';
+import {playgroundNotice} from '../payments/methods.js';
+import {saving} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
-import {field, h, notice} from '../shared/dom.js';
+import {checkbox, field, h, notice, radio} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {mayRetain, retentionChoice} from './retention.js';
@@ -50,7 +50,7 @@ const group = (legend, read, ...content) => Object.assign(h('fieldset', {}, h('l
 /** @param business null if nothing is chosen yet */
 export function businessChoice(business) {
   const element = group('Business type', () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
-    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'business', value, required: true, checked: value === business}), label)));
+    radio(label, {name: 'business', value, required: true, checked: value === business})));
   return element;
 }
 
@@ -62,7 +62,7 @@ export function siteChoice(publicUrl = '') {
 }
 
 export function lookupsChoice(isOn) {
-  const on = tick('Look up postcodes with postcodes.io', {id: 'lookups', checked: isOn});
+  const on = checkbox('Look up postcodes with postcodes.io', {id: 'lookups', checked: isOn});
   return group('Postcodes', () => ({postcodeLookups: on.input.checked}), on,
     h('p', {class: 'hint'}, 'On: the server sends postcodes that customers, restaurants and couriers enter to postcodes.io, a free third-party service. ',
       'It sends no names, streets or orders. Restaurants can then deliver by distance.'),
@@ -70,20 +70,20 @@ export function lookupsChoice(isOn) {
 }
 
 function couriersChoice(isOpen) {
-  const open = tick('Let anyone who signs up deliver without approval', {id: 'open-to-couriers', checked: isOpen});
+  const open = checkbox('Let anyone who signs up deliver without approval', {id: 'open-to-couriers', checked: isOpen});
   return group('Couriers', () => ({openToCouriers: open.input.checked}), open,
     h('p', {class: 'hint'}, 'If this is on, anyone can claim a delivery and see the customer’s name, address and phone number. If it is off, you approve each courier.'));
 }
 
 function onlineChoice(isOn, isPlayground) {
-  const on = tick('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
+  const on = checkbox('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
   return group('Online payments', () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
     h('p', {class: 'hint'}, !isPlayground && ['Start every replica manager with ', h('code', {}, '--stripe-key-file'), ' first. '],
       'Each restaurant ticks “Card online” in its kitchen, under Payments. In a marketplace it also needs its Stripe account: enter that under Search.'));
 }
 
 function feeChoice(fee) {
-  const charged = tick('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
+  const charged = checkbox('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
   const percent = field('Percentage of the subtotal', {id: 'fee-percent', inputmode: 'numeric', required: true, value: String(fee.percent)},
     `A whole number, up to ${FEE_PERCENT_MAX}.`);
   const least = field('Minimum fee (£)', {id: 'fee-least', ...pounds(fee.minPence, {maxPence: FEE_PENCE_MAX})}, 'Enter 0 for no minimum.');

@@ -101,7 +101,7 @@ export function add(restaurant, line) {
   return true;
 }
 
-export function setQuantity(index, quantity) {
+function setQuantity(index, quantity) {
   const basket = basketNow();
   if (!basket?.lines[index]) {
     return;

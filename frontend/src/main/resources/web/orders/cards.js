@@ -3,7 +3,7 @@
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, facts} from '../shared/dish-facts.js';
-import {button, confirmed, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
+import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, clock, dishName, ERASED, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 
@@ -115,14 +115,12 @@ export function withReason(id, label, question, work) {
   const why = field(question, {id: `${id}-why`, required: true});
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, () => work(why.input.value.trim())))},
     why, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, label), button('Back', () => turn(false), {class: 'quiet'})));
-  const open = button(label, () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': id});
-  const turn = isOpen => {
-    form.hidden = !isOpen;
-    open.setAttribute('aria-expanded', String(isOpen));
-    (isOpen ? why.input : open).focus();
-  };
+  const {open, turn} = collapsible(label, id, form, why.input);
   return {open, form};
 }
+
+export const cancelForm = (order, command) =>
+  withReason(`cancel-${order.id}`, 'Cancel order', 'Reason (shown to the customer)', reason => command('cancel', {reason}));
 
 export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
@@ -189,10 +187,7 @@ const STATES = {connecting: 'Connecting…', live: 'Live: this page updates auto
 export function liveLine() {
   const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, STATES.connecting);
   line.say = state => {
-    const text = STATES[state] ?? '';
-    if (line.textContent !== text) {
-      line.textContent = text;
-    }
+    setText(line, STATES[state] ?? '');
   };
   return line;
 }

@@ -2,11 +2,11 @@
 
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {emailField} from '../contacts/email.js';
-import {wayChoice} from '../payments/ways.js';
+import {methodChoice} from '../payments/methods.js';
 import {suggested} from '../places/postcode.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {ask, get} from '../shared/api.js';
-import {button, complaint, field, fill, h, notice, submitted} from '../shared/dom.js';
+import {button, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
 import {clock, dishName, money, typed, when} from '../shared/format.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
@@ -69,7 +69,7 @@ class Checkout {
       {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow(),
         shown: () => this.showTime()},
       wantedAt => this.choose({wantedAt}), leaving);
-    this.way = wayChoice(this.choice.paymentMethod, paymentMethod => {
+    this.way = methodChoice(this.choice.paymentMethod, paymentMethod => {
       this.keep({paymentMethod});
       this.showButton();
     });
@@ -90,9 +90,9 @@ class Checkout {
     this.showLines();
     this.refresh();
     this.showTime();
-    const service = (value, text) => this.offered.includes(value) && h('label', {class: 'choice'},
-      h('input', {type: 'radio', name: 'service', value, checked: this.choice.service === value,
-        onchange: () => this.choose({service: value})}), text);
+    const service = (value, text) => this.offered.includes(value) && radio(text,
+      {name: 'service', value, checked: this.choice.service === value,
+        onchange: () => this.choose({service: value})});
     return [
       h('h1', {}, `Checkout: ${basketNow().restaurantName}`),
       basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergen information is not real.')),

@@ -1,9 +1,9 @@
 // The forms that remove items from an order, and that let an operator correct a completed order.
 
-import {givenBack, isPaidOnline} from '../payments/due.js';
-import {button, field, h, submitted} from '../shared/dom.js';
+import {isPaidOnline, refundedPence} from '../payments/due.js';
+import {button, collapsible, field, h, submitted} from '../shared/dom.js';
 import {money} from '../shared/format.js';
-import {withChoices, withReason} from './cards.js';
+import {cancelForm, withChoices} from './cards.js';
 
 /**
  * Takes dishes off: of an accepted order because they have run out, of a completed one because they were not in the bag.
@@ -23,26 +23,21 @@ export function shortening(order, command) {
     } else {
       left[0].input.focus();
     }
-  })}, h('p', {}, isDone ? `How many of each did the customer get? ${whoGivesBack(order)}` : 'How many of each can you still make? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
+  })}, h('p', {}, isDone ? `How many of each did the customer get? ${refundAdvice(order)}` : 'How many of each can you still make? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
   h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Remove items'), button('Back', () => turn(false), {class: 'quiet'})));
-  const open = button(isDone ? 'Remove missing items' : 'Item unavailable', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
-  const turn = isOpen => {
-    form.hidden = !isOpen;
-    open.setAttribute('aria-expanded', String(isOpen));
-    (isOpen ? left[0].input : open).focus();
-  };
+  const {open, turn} = collapsible(isDone ? 'Remove missing items' : 'Item unavailable', 'shorten', form, left[0].input);
   return {open, form};
 }
 
-const whoGivesBack = order => [
+const refundAdvice = order => [
   isPaidOnline(order) ? 'The overpayment is refunded to the card automatically.' : 'No automatic refund is made: the restaurant must refund the overpayment itself.',
-  givenBack(order) > 0 && `${money(givenBack(order))} has already been refunded and will not be refunded again.`,
+  refundedPence(order) > 0 && `${money(refundedPence(order))} has already been refunded and will not be refunded again.`,
 ].filter(Boolean).join(' ');
 
 /** What an operator can do with a completed order. */
 export function corrections(order, command) {
   const short = shortening(order, command);
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason (shown to the customer)', reason => command('cancel', {reason}));
-  cancel.form.prepend(h('p', {}, whoGivesBack(order)));
+  const cancel = cancelForm(order, command);
+  cancel.form.prepend(h('p', {}, refundAdvice(order)));
   return [h('p', {class: 'actions'}, short.open, cancel.open), short.form, cancel.form];
 }

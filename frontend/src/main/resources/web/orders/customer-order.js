@@ -4,11 +4,11 @@ import {customerPush} from '../contacts/push.js';
 import {mailTrouble} from '../contacts/email.js';
 import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
-import {standing} from '../payments/standing.js';
+import {paymentStatus} from '../payments/payment-status.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
 import {askBy, call, facts} from '../shared/dish-facts.js';
-import {button, complaint, confirmed, fill, h, notice, parts} from '../shared/dom.js';
+import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {address, failure} from '../shared/router.js';
@@ -51,11 +51,8 @@ export async function orderView({argument: id, query, leaving, again}) {
   let shown = '';
   let lines = '';
   const show = now => {
-    const text = statusOf(now);
-    if (status.textContent !== text) {
-      status.textContent = text;
-    }
-    fill(state, now.status !== 'AWAITING_PAYMENT' && [!endedUnpaid(now) && progressOf(now), trouble(now), standing(now)]);
+    setText(status, statusOf(now));
+    fill(state, now.status !== 'AWAITING_PAYMENT' && [!endedUnpaid(now) && progressOf(now), trouble(now), paymentStatus(now)]);
     status.dataset.mood = isOver(now.status) && now.status !== 'COMPLETED' ? 'bad' : '';
     awaiting.show(now);
     if (followUnpaid(now)) {

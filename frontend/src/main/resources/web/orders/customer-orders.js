@@ -1,7 +1,7 @@
 // The customer's order history, and reordering from it.
 
 import {receiptLink} from '../payments/refunds.js';
-import {standingInBrief} from '../payments/standing.js';
+import {briefPaymentStatus} from '../payments/payment-status.js';
 import {account, get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
@@ -40,7 +40,7 @@ function card(order, leaving) {
       h('span', {class: `tag ${isOver(order.status) ? '' : isUnpaid ? 'warn' : 'good'}`}, statusOf(order))),
     h('p', {class: 'soft small'}, `${order.number} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
       order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
-    standingInBrief(order) && h('p', {class: 'small standing'}, standingInBrief(order)),
+    briefPaymentStatus(order) && h('p', {class: 'small standing'}, briefPaymentStatus(order)),
     said,
     h('p', {class: 'actions'}, isUnpaid ? h('a', {href: address('order', order.id), class: 'button main'}, 'Pay or cancel')
       : button('Order again', () => reorder(order.id, said, leaving), {class: 'quiet', 'aria-label': `Order again from ${order.restaurantName}`}),

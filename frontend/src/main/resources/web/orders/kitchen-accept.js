@@ -1,7 +1,7 @@
 // Accepts several new orders with one tap, and accepts them automatically if auto-accept is on.
 
 import {newKey, post} from '../shared/api.js';
-import {button, field, h, select} from '../shared/dom.js';
+import {button, checkbox, field, h, select, setText} from '../shared/dom.js';
 import {plural} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
 import {MINUTES, promise} from './kitchen-order.js';
@@ -34,11 +34,11 @@ export function acceptBar(tickets) {
   const accept = button('', () => Promise.all(chosen().map(each => each.accept())), {id: 'accept-all'});
   const most = field('orders in progress', {type: 'number', id: 'most', min: 1, max: MOST_MAX, value: String(settings().most)});
   most.input.addEventListener('change', () => change({most: Math.min(Math.max(Number(most.input.value) || 1, 1), MOST_MAX)}));
-  const auto = h('label', {class: 'choice'}, h('input', {type: 'checkbox', id: 'auto', checked: settings().isAuto,
+  const auto = checkbox('Auto-accept up to', {id: 'auto', checked: settings().isAuto,
     onchange: event => {
       change({isAuto: event.target.checked});
       acceptWaiting();
-    }}), 'Auto-accept up to');
+    }});
   return {
     element: h('div', {class: 'accepting'}, ready, accept, h('span', {class: 'auto'}, auto, most)),
     count() {
@@ -46,9 +46,7 @@ export function acceptBar(tickets) {
       const rest = harmless().length;
       const text = ticked().length ? `Accept ${ticked().length} selected` : rest < all ? `Accept ${rest} without allergy notes` : `Accept all ${all}`;
       accept.hidden = rest < 2 && !ticked().length;
-      if (accept.textContent !== text) {
-        accept.textContent = text;
-      }
+      setText(accept, text);
     },
   };
 }

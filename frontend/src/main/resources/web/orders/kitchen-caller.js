@@ -1,6 +1,6 @@
 // The form for a telephone customer's details. Its contents are saved, because a new order may interrupt the cook.
 
-import {atTheDoor, WAYS} from '../payments/ways.js';
+import {atTheDoor, METHOD_LABELS} from '../payments/methods.js';
 import {field, h, select} from '../shared/dom.js';
 import {clock} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
@@ -19,7 +19,7 @@ function inLondon(date, time) {
  * @param services those that the restaurant offers
  * @param changed called when the price may have changed
  * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, fieldOf(pointer): the one that a refusal means,
- *   offerWays(methods): those of a quote}
+ *   offerMethods(methods): those of a quote}
  */
 export function callerForm(services, changed) {
   const kept = read('caller', {});
@@ -65,24 +65,24 @@ export function callerForm(services, changed) {
       }
     });
   }
-  const offerWays = methods => {
+  const offerMethods = methods => {
     const ways = atTheDoor(methods);
     const {input} = fields.paymentMethod;
     // The cook may not have asked, so no way is chosen for the caller.
     const choices = ['', ...ways];
     if ([...input.options].map(option => option.value).join() !== choices.join()) {
-      input.replaceChildren(...choices.map(way => h('option', {value: way, selected: way === read('caller', {}).paymentMethod}, WAYS[way] ?? 'Not asked')));
+      input.replaceChildren(...choices.map(way => h('option', {value: way, selected: way === read('caller', {}).paymentMethod}, METHOD_LABELS[way] ?? 'Not asked')));
     }
     showIf(ways.length > 0, 'paymentMethod');
   };
   arrange();
-  offerWays([]);
+  offerMethods([]);
   const {note: forKitchen, doorNote, ...short} = fields;
   return {
     element: h('fieldset', {class: 'panel'}, h('legend', {}, 'Customer details'), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
     priced: () => ({...given('service', 'postcode', 'voucher'), ...(value('time') && {wantedAt: inLondon(value('day'), value('time'))})}),
     rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note', 'paymentMethod'), ...(isDelivery() && {doorNote: value('doorNote')})}),
-    offerWays,
+    offerMethods,
     fieldOf: pointer => fields[pointer?.split('/').pop()],
   };
 }

@@ -4,7 +4,7 @@ import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {get} from '../shared/api.js';
-import {fill, h, notice} from '../shared/dom.js';
+import {every, fill, h, notice, setText} from '../shared/dom.js';
 import {cooksAt} from '../shared/rights.js';
 import {address, failure, go} from '../shared/router.js';
 import {cards, liveLine} from './cards.js';
@@ -66,8 +66,7 @@ export async function inboxView({argument: id, leaving}) {
       unpaid.show(all);
     }
   }, leaving);
-  const timer = setInterval(() => board.all().forEach(each => each.tick()), SECOND_MILLIS);
-  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  every(SECOND_MILLIS, () => board.all().forEach(each => each.tick()), leaving);
   const look = listen(() => board.all().map(each => each.order().id), (order, heard) => {
     board.card(order)?.said(heard);
     bar.count();
@@ -96,9 +95,7 @@ function unpaidNotice() {
     const numbers = orders.filter(isNoLongerPaid).map(order => order.number).join(', ');
     const words = `No longer paid online: ${numbers}. Take payment on delivery or collection, even if the printed ticket says PAID.`;
     element.hidden = !numbers;
-    if (text.textContent !== words) {
-      text.textContent = words;
-    }
+    setText(text, words);
   };
   return element;
 }
@@ -107,8 +104,7 @@ function unpaidNotice() {
 function closedNotice(path, first, leaving) {
   const element = notice('warn', h('p', {id: 'closed'}, 'You are currently closed for new orders. ', h('a', {href: address('hours', first.id)}, 'Opening hours and pause')));
   const show = restaurant => (element.hidden = restaurant.openNow);
-  const timer = setInterval(() => get(path, {signal: leaving}).then(show, () => {}), MINUTE_MILLIS);
-  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  every(MINUTE_MILLIS, () => get(path, {signal: leaving}).then(show, () => {}), leaving);
   show(first);
   return element;
 }
@@ -140,10 +136,7 @@ function column(name, statuses) {
     sayNone: isKnown => (isKnown ? list.setAttribute('data-none', statuses.includes('PLACED') ? 'No new orders. They will appear here automatically.' : 'None')
       : list.removeAttribute('data-none')),
     count() {
-      const now = String(list.childElementCount);
-      if (number.textContent !== now) {
-        number.textContent = now;
-      }
+      setText(number, String(list.childElementCount));
     },
   };
 }

@@ -9,7 +9,7 @@ import {answerOf, button, complaint, fill, h, notice, parts, select} from '../sh
 import {addressLines, ERASED, isOver, money, plural, statusOf, when} from '../shared/format.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
-import {commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withReason} from './cards.js';
+import {cancelForm, commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withReason} from './cards.js';
 import {corrections, shortening} from './corrections.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark, printOrder} from './kitchen-print.js';
@@ -107,7 +107,7 @@ function stopping(order, command) {
   if (order.status === 'COMPLETED') {
     return corrections(order, command);
   }
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason for cancelling', reason => command('cancel', {reason}));
+  const cancel = cancelForm(order, command);
   return !isOver(order.status) && answered(null, null, cancel);
 }
 
@@ -121,7 +121,7 @@ function commands(order, command, latest, minutes) {
     const accept = press('Accept', 'accept', () => (promised ??= promise(order, Number(ready.input.value))));
     return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, 'Reject', 'Reason for rejecting (shown to the customer)', reason => command('reject', {reason})));
   }
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel order', 'Reason for cancelling', reason => command('cancel', {reason}));
+  const cancel = cancelForm(order, command);
   const later = button('Add 10 minutes', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   const short = shortening(order, command);
   switch (order.status) {

@@ -1,7 +1,7 @@
 // An order's card on the kitchen board: a short summary and the next action. Tapping the order number opens the details.
 
 import {dueMark} from '../payments/due.js';
-import {button, fill, h} from '../shared/dom.js';
+import {button, fill, h, setText} from '../shared/dom.js';
 import {clockLeft, ERASED, plural, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 import {commander, courierOf, dueAt, linesLeft, startCooking, takenOff, withChoices} from './cards.js';
@@ -48,9 +48,7 @@ export function ticket(first, board) {
     const left = until > ANSWER_MILLIS_MAX ? null : until;
     const text = left === null ? (dueAt(now) ? when(dueAt(now)) : '')
       : left < WARN_MILLIS ? clockLeft(left) : `${Math.floor(left / MINUTE_MILLIS)} min`;
-    if (time.textContent !== text) {
-      time.textContent = text;
-    }
+    setText(time, text);
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
   };
   return {
@@ -70,10 +68,7 @@ export function ticket(first, board) {
       const isNew = order.status === 'PLACED';
       element.classList.toggle('new', isNew);
       box.hidden = !isNew || !isWorker;
-      const text = dishes(order);
-      if (what.textContent !== text) {
-        what.textContent = text;
-      }
+      setText(what, dishes(order));
       what.classList.toggle('noted', order.lines.some(line => line.note));
       courier.textContent = courierOf(order);
       courier.classList.toggle('claimed', Boolean(order.courier));
@@ -92,7 +87,7 @@ export function ticket(first, board) {
 const dishes = order => `${order.service === 'DELIVERY' ? 'Delivery' : 'Collection'}: ${linesLeft(order).map(line =>
   `${line.quantity}\u00a0×\u00a0${withChoices(line)}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
 
-export const nameAndPhone = order => order.erased ? ERASED : order.deliverTo
+const nameAndPhone = order => order.erased ? ERASED : order.deliverTo
   ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : 'No name';
 
 function next(order, command, promised) {

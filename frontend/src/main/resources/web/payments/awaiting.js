@@ -5,7 +5,7 @@ import {get, newKey, post} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {clock, money} from '../shared/format.js';
 import {progress} from '../shared/router.js';
-import {atTheDoor, playgroundNotice, WAYS, where, whereAndHow} from './ways.js';
+import {atTheDoor, METHOD_LABELS, playgroundNotice, where, whereAndHow} from './methods.js';
 
 /** So long the page only waits: for Stripe's page, or for word of a payment. Then it offers the ways to pay. */
 const PATIENCE_MILLIS = 9_000;
@@ -60,7 +60,7 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
       element.show(now);
     }, PATIENCE_MILLIS);
     leaving.addEventListener('abort', () => clearTimeout(timer), {once: true});
-    doorWays(first, leaving).then(methods => fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed)))));
+    doorMethods(first, leaving).then(methods => fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed)))));
     fill(element, playgroundNotice(), state, online, door, said);
   }
   return element;
@@ -78,8 +78,8 @@ function words(order, phase, url) {
 }
 
 /** If the ways cannot be read, both are offered: the cluster refuses one that the restaurant does not take. */
-const doorWays = (order, signal) => get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}/payments`, {signal})
-  .then(({methods}) => methods, () => Object.keys(WAYS)).then(atTheDoor);
+const doorMethods = (order, signal) => get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}/payments`, {signal})
+  .then(({methods}) => methods, () => Object.keys(METHOD_LABELS)).then(atTheDoor);
 
 function doorButton(path, service, method, said, changed) {
   const key = newKey();

@@ -1,7 +1,7 @@
 // The list of payment issues that need attention, and a notice that links to the list.
 
 import {get, newKey, post, withQuery} from '../shared/api.js';
-import {button, complaint, confirmed, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, every, fill, h, notice} from '../shared/dom.js';
 import {money, plural, when} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 import {caseWords} from './case-words.js';
@@ -54,8 +54,7 @@ export function casesNotice(path, href, leaving) {
       fill(element, words && notice('warn', h('p', {id: 'money-cases'}, h('a', {href}, words))));
     }
   }, () => {});
-  const timer = setInterval(look, LOOK_MILLIS);
-  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  every(LOOK_MILLIS, look, leaving);
   look();
   return element;
 }

@@ -18,13 +18,13 @@ export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boo
 export const collected = order => order.payment?.collectedPence ?? (order.status === 'COMPLETED' ? toCollect(order) : 0);
 
 /** What people have refunded, or tried to. Automatic refunds are taken off onlinePence already. */
-export const givenBack = order => (order.payment?.refunds ?? [])
+export const refundedPence = order => (order.payment?.refunds ?? [])
   .filter(refund => !refund.automatic && refund.state !== 'STOPPED').reduce((sum, refund) => sum + refund.pence, 0);
 
 /** What was collected at the door beyond the corrected total, and is not given back yet. */
 export function overpaid(order) {
   const duePence = order.status === 'COMPLETED' ? Math.max(0, order.totalPence - (order.payment?.onlinePence ?? 0)) : 0;
-  return Math.max(0, collected(order) - duePence - givenBack(order));
+  return Math.max(0, collected(order) - duePence - refundedPence(order));
 }
 
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */

@@ -2,9 +2,9 @@
 
 import {penceOf, pounds} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
-import {button, complaint, confirmed, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
+import {button, collapsible, complaint, confirmed, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
-import {collected, givenBack, overpaid} from './due.js';
+import {collected, overpaid, refundedPence} from './due.js';
 
 const STATES = {
   WANTED: 'not sent to Stripe yet',
@@ -40,7 +40,7 @@ export const receiptLink = order => order.status === 'COMPLETED' && h('a', {href
 function refundable(order) {
   const {online, onlinePence = 0} = order.payment ?? {};
   const isOnline = online === 'TAKEN' && onlinePence > 0;
-  return {isOnline, leftPence: (isOnline ? onlinePence : collected(order)) - givenBack(order), overpaidPence: overpaid(order)};
+  return {isOnline, leftPence: (isOnline ? onlinePence : collected(order)) - refundedPence(order), overpaidPence: overpaid(order)};
 }
 
 /**
@@ -128,12 +128,7 @@ function refundForm(path, said, changed) {
       await send(request);
     }
   }))}, how, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
-  const open = button('Refund…', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'refund'});
-  const turn = isOpen => {
-    form.hidden = !isOpen;
-    open.setAttribute('aria-expanded', String(isOpen));
-    (isOpen ? amount.input : open).focus();
-  };
+  const {open, turn} = collapsible('Refund…', 'refund', form, amount.input);
   const element = h('div', {}, h('p', {class: 'actions'}, open), form);
   element.show = now => {
     ({leftPence, overpaidPence} = now);

@@ -148,7 +148,7 @@ function front({id, name, shop}) {
   return element;
 }
 
-export const deliveryTerms = restaurant => delivers(restaurant)
+const deliveryTerms = restaurant => delivers(restaurant)
   ? [`Delivery ${restaurant.deliveryFeePence ? money(restaurant.deliveryFeePence) : 'free'}`,
     restaurant.minimumOrderPence > 0 && `, minimum order ${money(restaurant.minimumOrderPence)}`]
   : 'Collection only';

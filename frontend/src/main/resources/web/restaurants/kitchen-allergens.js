@@ -1,9 +1,8 @@
 // The allergen and diet fields for a dish or a choice. Allergens are "not stated" (the default), "none" or a list.
 
 import {ALLERGENS, DIETS} from '../shared/dish-facts.js';
-import {h} from '../shared/dom.js';
+import {checkbox, h, radio} from '../shared/dom.js';
 import {word} from '../shared/format.js';
-import {tick} from './kitchen-form.js';
 
 let questions = 0;
 
@@ -14,11 +13,10 @@ let questions = 0;
  */
 export function allergenQuestion(now, {legend, none, some}) {
   const name = `allergens-${++questions}`;
-  const boxes = ALLERGENS.map(each => tick(word(each), {value: each, checked: now?.includes(each)}));
+  const boxes = ALLERGENS.map(each => checkbox(word(each), {value: each, checked: now?.includes(each)}));
   const which = h('div', {class: 'ticks', role: 'group', 'aria-label': some}, boxes);
   const wrong = h('p', {class: 'wrong', role: 'alert'});
-  const answer = (value, label, isChosen) => h('label', {class: 'choice'},
-    h('input', {type: 'radio', name, value, checked: isChosen, onchange: () => turn(value)}), label);
+  const answer = (value, label, isChosen) => radio(label, {name, value, checked: isChosen, onchange: () => turn(value)});
   const turn = value => {
     which.hidden = value !== 'some';
     wrong.textContent = '';
@@ -43,7 +41,7 @@ export function allergenQuestion(now, {legend, none, some}) {
 
 /** The diets that a dish or a choice suits, with read(). */
 export function dietQuestion(now, legend) {
-  const boxes = DIETS.map(each => tick(word(each), {value: each, checked: now.includes(each)}));
+  const boxes = DIETS.map(each => checkbox(word(each), {value: each, checked: now.includes(each)}));
   const element = h('fieldset', {}, h('legend', {}, legend), h('div', {class: 'ticks'}, boxes));
   element.read = () => boxes.filter(each => each.input.checked).map(each => each.input.value);
   return element;

@@ -1,7 +1,7 @@
 // The setting for who is offered a restaurant's deliveries: its own drivers, public couriers, or both.
 
 import {get, put} from '../shared/api.js';
-import {h, notice} from '../shared/dom.js';
+import {h, notice, radio} from '../shared/dom.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -16,7 +16,7 @@ const CHOICES = [
 /** The choice, with read(): the body that saves it. */
 export function driversField(drivers) {
   const choices = h('fieldset', {}, h('legend', {}, 'Offer our deliveries to'), CHOICES.map(([value, label]) =>
-    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'drivers', value, checked: value === drivers}), label)));
+    radio(label, {name: 'drivers', value, checked: value === drivers})));
   choices.read = () => ({drivers: choices.querySelector(':checked').value});
   return choices;
 }

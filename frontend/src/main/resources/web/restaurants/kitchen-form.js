@@ -1,4 +1,4 @@
-// Shared building blocks for settings forms: a form that saves safely, a list of editable rows, and a checkbox.
+// Shared building blocks for settings forms: a form that is safe to submit twice, and a list of editable rows.
 
 import {newKey} from '../shared/api.js';
 import {button, complaint, fill, h, notice, submitted} from '../shared/dom.js';
@@ -70,13 +70,5 @@ export function growing({id, what, values, make, max}) {
   const element = h('div', {id}, list, h('p', {class: 'actions'}, add));
   element.rows = () => [...rows.values()];
   element.read = () => element.rows().map(row => row.read());
-  return element;
-}
-
-/** A labelled box to tick. */
-export function tick(label, attributes = {}) {
-  const input = h('input', {type: 'checkbox', ...attributes});
-  const element = h('label', {class: 'choice'}, input, label);
-  element.input = input;
   return element;
 }

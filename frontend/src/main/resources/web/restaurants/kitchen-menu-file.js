@@ -2,7 +2,7 @@
 
 import {ask, get, post, withQuery} from '../shared/api.js';
 import {facts} from '../shared/dish-facts.js';
-import {button, complaint, field, fill, h, notice, saveAs, select, trying} from '../shared/dom.js';
+import {button, complaint, field, fill, h, notice, radio, saveAs, select, trying} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {address, progress} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -108,8 +108,7 @@ class Reading {
   }
 
   understood({dishes, left, reading}) {
-    const choice = (value, label) => h('label', {class: 'choice'},
-      h('input', {type: 'radio', name: 'missing', value, id: `missing-${value}`, checked: value === 'keep'}), label);
+    const choice = (value, label) => radio(label, {name: 'missing', value, id: `missing-${value}`, checked: value === 'keep'});
     const missing = h('fieldset', {}, h('legend', {}, 'Dishes on your menu that are not in the file'),
       choice('keep', 'Keep them on the menu'), choice('leave', 'Take them off the menu'));
     const read = () => ({replace: missing.querySelector('input:checked').value === 'leave'});

@@ -1,9 +1,9 @@
 // The editor for a dish's sizes and options, with the price and allergens of each choice.
 
 import {penceOf, pounds} from '../shared/amounts.js';
-import {field, h} from '../shared/dom.js';
+import {checkbox, field, h} from '../shared/dom.js';
 import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
-import {growing, tick} from './kitchen-form.js';
+import {growing} from './kitchen-form.js';
 
 const OPTIONS_MAX = 20;
 const CHOICES_MAX = 100;
@@ -43,7 +43,7 @@ function optionRow(option = {name: '', min: 1, max: 1, choices: [undefined]}) {
 function choiceRow(choice = {name: '', pricePence: 0}) {
   const name = field('Choice', {value: choice.name, required: true, 'data-choice': 'name'});
   const price = field('Extra charge (£)', {...pounds(choice.pricePence), 'data-choice': 'price'});
-  const isOn = tick('Available', {checked: choice.onMenu !== false});
+  const isOn = checkbox('Available', {checked: choice.onMenu !== false});
   const diet = dietQuestion(choice.diet ?? [], 'With this choice, the dish is still suitable for');
   const allergens = allergenQuestion(choice.allergens ?? null,
     {legend: 'Allergens in this choice', none: 'None of the 14 allergens', some: 'Contains:'});

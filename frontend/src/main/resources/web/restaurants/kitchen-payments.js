@@ -1,19 +1,19 @@
 // The form for the payment methods that a restaurant accepts.
 
-import {atTheDoor, playgroundNotice, WAYS} from '../payments/ways.js';
+import {atTheDoor, METHOD_LABELS, playgroundNotice} from '../payments/methods.js';
 import {get, put} from '../shared/api.js';
-import {h} from '../shared/dom.js';
-import {saving, tick} from './kitchen-form.js';
+import {checkbox, h} from '../shared/dom.js';
+import {saving} from './kitchen-form.js';
 
 /**
  * The ways to tick, with read(): the body that saves them, or null if they cannot be saved.
  *
  * @param mayBeNone whether a restaurant may go on without stating any; read() then has no methods
  */
-export function waysField({methods, onlinePossible, whyNotOnline}, mayBeNone = false) {
+export function methodsField({methods, onlinePossible, whyNotOnline}, mayBeNone = false) {
   // Somebody who has ticked it before can still take it away.
-  const ticks = Object.entries(WAYS).map(([value, label]) =>
-    tick(label, {name: 'ways', value, checked: methods.includes(value), disabled: value === 'ONLINE' && !onlinePossible && !methods.includes(value)}));
+  const ticks = Object.entries(METHOD_LABELS).map(([value, label]) =>
+    checkbox(label, {name: 'ways', value, checked: methods.includes(value), disabled: value === 'ONLINE' && !onlinePossible && !methods.includes(value)}));
   const wrong = h('p', {class: 'wrong', role: 'alert', id: 'ways-wrong'});
   const element = h('fieldset', {}, h('legend', {}, 'Accepted payment methods'), ticks,
     h('p', {class: 'hint', id: 'online-hint'}, onlinePossible
@@ -32,7 +32,7 @@ export function waysField({methods, onlinePossible, whyNotOnline}, mayBeNone = f
 
 export async function paymentsView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/payments`;
-  const ways = waysField(await get(path, {signal: leaving}));
+  const ways = methodsField(await get(path, {signal: leaving}));
   return [h('h1', {}, 'How customers pay'), saving({
     id: 'payments', label: 'Save', read: ways.read,
     save: async (wanted, key) => {

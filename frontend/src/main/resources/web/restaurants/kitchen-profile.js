@@ -2,10 +2,10 @@
 
 import {affected} from '../orders/kitchen-affected.js';
 import {account, get, post, put} from '../shared/api.js';
-import {complaint, field, fill, h, notice} from '../shared/dom.js';
+import {checkbox, complaint, field, fill, h, notice, radio} from '../shared/dom.js';
 import {word} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
-import {saving, tick} from './kitchen-form.js';
+import {saving} from './kitchen-form.js';
 
 const CUISINES_MAX = 10;
 const METRES_MAX = 50_000;
@@ -79,8 +79,8 @@ function said(profile) {
     'Customers can call this number to ask about allergens.');
   const street = field('Address (optional)', {id: 'address', value: profile.address ?? '', autocomplete: 'street-address'});
   const description = field('Description (optional)', {tag: 'textarea', id: 'description', value: profile.description ?? '', rows: 3});
-  const delivery = tick('We deliver', {id: 'delivery', checked: profile.delivery});
-  const collection = tick('Customers can collect', {id: 'collection', checked: profile.collection});
+  const delivery = checkbox('We deliver', {id: 'delivery', checked: profile.delivery});
+  const collection = checkbox('Customers can collect', {id: 'collection', checked: profile.collection});
   const how = h('fieldset', {}, h('legend', {}, 'Delivery and collection'), delivery, collection);
   // Removes the complaint about both boxes as soon as one of them changes.
   how.addEventListener('change', () => delivery.input.setCustomValidity(''));
@@ -128,8 +128,8 @@ function reach(profile) {
       each.input.disabled = isHidden;
     });
   };
-  const choice = (label, byDistrict, id) => h('label', {class: 'choice'},
-    h('input', {type: 'radio', name: 'reach', id, checked: byDistrict === isByDistrict, onchange: () => turn(byDistrict)}), label);
+  const choice = (label, byDistrict, id) => radio(label,
+    {name: 'reach', id, checked: byDistrict === isByDistrict, onchange: () => turn(byDistrict)});
   turn(isByDistrict);
   return {
     element: [h('fieldset', {}, h('legend', {}, 'Where you deliver'), unplaced, choice('Within a distance', false, 'by-distance'),
@@ -154,7 +154,7 @@ function offTheLists(path, isListedFirst) {
     off.input.checked = !isListed;
     state.textContent = isListed ? 'Customers can find your restaurant.' : 'Your restaurant is hidden from customers and is not taking orders.';
   };
-  const off = tick('Hide my restaurant', {role: 'switch', id: 'off', onchange: async () => {
+  const off = checkbox('Hide my restaurant', {role: 'switch', id: 'off', onchange: async () => {
     const isOff = off.input.checked;
     try {
       const now = await put(path, {listed: !isOff});

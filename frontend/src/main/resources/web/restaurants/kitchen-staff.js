@@ -1,7 +1,7 @@
 // The staff view, in which the owner invites staff, changes their roles and removes them.
 
 import {get, post, put, remove} from '../shared/api.js';
-import {button, complaint, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {button, complaint, confirmed, field, fill, h, notice, radio} from '../shared/dom.js';
 import {typed, word} from '../shared/format.js';
 import {linkBox} from '../shared/link-box.js';
 import {address} from '../shared/router.js';
@@ -67,8 +67,8 @@ function peopleList(first, pathOf, ask) {
 }
 
 function inviting({id, name}) {
-  const jobs = h('fieldset', {}, h('legend', {}, 'Role'), Object.entries(JOBS).map(([value, does], index) => h('label', {class: 'choice'},
-    h('input', {type: 'radio', name: 'job', value, checked: index === 0}), h('span', {}, h('strong', {}, word(value)), `: ${does}`))));
+  const jobs = h('fieldset', {}, h('legend', {}, 'Role'), Object.entries(JOBS).map(([value, does], index) => radio(h('span', {}, h('strong', {}, word(value)), `: ${does}`),
+    {name: 'job', value, checked: index === 0})));
   return saving({
     id: 'invite', label: 'Create invitation link',
     read: () => ({purpose: 'STAFF', restaurantId: id, job: jobs.querySelector(':checked').value}),

@@ -87,7 +87,7 @@ function order(restaurant, leaving, redraw) {
       const priced = basket().lines.length > 0 && await ask('/v1/telephone-orders/quotes', request(), {signal: leaving});
       if (mine === turn) {
         totalPence = priced && priced.quote.orderable ? priced.quote.totalPence : null;
-        priced && caller.offerWays(priced.quote.paymentMethods ?? []);
+        priced && caller.offerMethods(priced.quote.paymentMethods ?? []);
         fill(price, priced && shownPrice(restaurant.id, priced));
       }
     } catch (problem) {

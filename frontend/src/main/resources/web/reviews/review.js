@@ -1,14 +1,14 @@
 // The reviews of a restaurant, and the form to write one.
 
 import {get, put, withQuery} from '../shared/api.js';
-import {field, fill, h, notice, submitted, trying} from '../shared/dom.js';
+import {field, fill, h, notice, radio, submitted, trying} from '../shared/dom.js';
 import {clock, plural, typed, when} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 
 /** The form for reviewing a completed order. A later review replaces the first. */
 export function reviewForm(path) {
   const stars = h('div', {class: 'stars'}, [1, 2, 3, 4, 5].map(value =>
-    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'stars', value: String(value), required: true}), `${value} ★`)));
+    radio(`${value} ★`, {name: 'stars', value: String(value), required: true})));
   const text = field('Comment (optional)', {tag: 'textarea', id: 'review-text', rows: 2});
   const said = h('div', {'aria-live': 'polite', id: 'review-said'});
   const form = h('form', {class: 'panel', onsubmit: submitted(async () => {

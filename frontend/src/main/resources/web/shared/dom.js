@@ -37,6 +37,19 @@ export const parts = (...texts) => texts.filter(Boolean).map((text, index) => [i
 /** Sets an attribute, or removes it if there is no value. Zero is none. */
 export const setOrRemove = (element, name, value) => value ? element.setAttribute(name, value) : element.removeAttribute(name);
 
+/** Sets an element's text only if it differs, so that screen readers do not announce it again. */
+export function setText(element, text) {
+  if (element.textContent !== text) {
+    element.textContent = text;
+  }
+}
+
+/** Repeats the work at this interval until the signal aborts. */
+export function every(millis, work, signal) {
+  const timer = setInterval(work, millis);
+  signal.addEventListener('abort', () => clearInterval(timer), {once: true});
+}
+
 /** Replaces everything in an element. */
 export function fill(element, ...children) {
   element.replaceChildren(...flat(children));
@@ -88,6 +101,26 @@ export function field(label, attributes = {}, hint = '') {
     setOrRemove(input, 'aria-invalid', text && 'true');
   };
   return element;
+}
+
+const labelled = type => (label, attributes = {}) => {
+  const input = h('input', {type, ...attributes});
+  return Object.assign(h('label', {class: 'choice'}, input, label), {input});
+};
+
+/** A labelled checkbox or radio button. The attributes go to the input, which is `element.input`. */
+export const checkbox = labelled('checkbox');
+export const radio = labelled('radio');
+
+/** A button that shows and hides a form. Returns {open: the button, turn(isOpen)}; `first` gets the focus when the form opens. */
+export function collapsible(label, name, form, first) {
+  const open = button(label, () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': name});
+  const turn = isOpen => {
+    form.hidden = !isOpen;
+    open.setAttribute('aria-expanded', String(isOpen));
+    (isOpen ? first : open).focus();
+  };
+  return {open, turn};
 }
 
 /** A list of choices; each is [value, text]. */

@@ -22,10 +22,6 @@ export function base() {
   return current;
 }
 
-export function connectionNow() {
-  return connection;
-}
-
 /** Calls the listener with the state: fine, elsewhere (using another front end), none (no answer) or unable (only refusals). */
 export function onConnection(listener) {
   listeners.add(listener);

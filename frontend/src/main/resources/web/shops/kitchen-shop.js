@@ -1,9 +1,9 @@
 // The owner's settings for the online shop: its link and QR code, web address, colour, logo and cover photo.
 
 import {photoField} from '../photos/upload.js';
-import {saving, tick} from '../restaurants/kitchen-form.js';
+import {saving} from '../restaurants/kitchen-form.js';
 import {get, put} from '../shared/api.js';
-import {field, fill, h, notice} from '../shared/dom.js';
+import {checkbox, field, fill, h, notice} from '../shared/dom.js';
 import {copying, isThisMachine} from '../shared/link-box.js';
 import {printButtons, qrCode, qrPath} from './kitchen-leaflet.js';
 
@@ -51,7 +51,7 @@ function linkOf(shop, about) {
 }
 
 function colourForm(shop, change) {
-  const own = tick('Use our own brand colour', {id: 'own-colour', checked: Boolean(shop.colour)});
+  const own = checkbox('Use our own brand colour', {id: 'own-colour', checked: Boolean(shop.colour)});
   const colour = field('Colour', {id: 'colour', type: 'color', value: shop.colour ?? usualColour(), oninput: () => (own.input.checked = true)},
     'Buttons use this colour, with black or white text to keep them readable.');
   return saving({

@@ -9,7 +9,7 @@ import {dishName, ERASED, money, plural, statusText, when} from '../shared/forma
 import {today} from '../shared/opening.js';
 import {may} from '../shared/rights.js';
 import {progress} from '../shared/router.js';
-import {WAYS} from './ways.js';
+import {METHOD_LABELS} from './methods.js';
 
 const DAY_MILLIS = 86_400_000;
 const MONTH_DAYS = 31;
@@ -120,7 +120,7 @@ function table(sum) {
         line('Delivery fees', '', sum.deliveryFeePence), sum.serviceFeePence > 0 && line('Service fees', '', sum.serviceFeePence),
         // A plain minus would show nothing as -£0.00.
         line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence)),
-      sum.money && cashBook(sum)),
+      sum.money && moneyInAndOut(sum)),
     sum.money && afterwards(sum),
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} still open, ${sum.lost} not completed: expired, rejected, cancelled or not delivered.`),
     sum.money && drivers(sum.money.drivers),
@@ -130,9 +130,9 @@ function table(sum) {
 }
 
 /** What was really charged, collected and given back, so that it can be matched to Stripe and to the till. */
-const cashBook = ({totalPence, money: {ways, toCardsPence, byHandPence, leftPence}}) => (ways.length > 0 || totalPence > 0) && h('tbody', {id: 'ways'},
+const moneyInAndOut = ({totalPence, money: {ways, toCardsPence, byHandPence, leftPence}}) => (ways.length > 0 || totalPence > 0) && h('tbody', {id: 'ways'},
   h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'Money in and out')),
-  ways.map(each => line(WAYS[each.way], each.orders, each.totalPence)),
+  ways.map(each => line(METHOD_LABELS[each.way], each.orders, each.totalPence)),
   toCardsPence > 0 && line('Refunded to cards', '', -toCardsPence), byHandPence > 0 && line('Refunded manually', '', -byHandPence),
   line(h('strong', {}, 'Net takings'), '', leftPence));
 
@@ -144,7 +144,7 @@ function afterwards({totalPence, money: {leftPence, underWayPence, owedPence, ov
     underWayPence > 0 && h('p', {}, `Pending refunds, not yet deducted: ${money(underWayPence)}.`),
     owedPence > 0 && notice('bad', h('p', {}, `You owe customers ${money(owedPence)}, because refunds have failed.`)),
     overpaidPence > 0 && notice('warn', h('p', {}, `Refund ${money(overpaidPence)}: customers overpaid in person for orders that were corrected later.`)),
-    unpaidPence > 0 && notice('warn', h('p', {}, `${WAYS.UNPAID}: ${money(unpaidPence)}.`)));
+    unpaidPence > 0 && notice('warn', h('p', {}, `${METHOD_LABELS.UNPAID}: ${money(unpaidPence)}.`)));
 }
 
 const drivers = all => all.length > 0 && [

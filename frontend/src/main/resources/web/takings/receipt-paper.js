@@ -2,7 +2,7 @@
 
 import {button, h} from '../shared/dom.js';
 import {dishName, fullDate, money, statusText, typed} from '../shared/format.js';
-import {WAYS} from './ways.js';
+import {METHOD_LABELS} from './methods.js';
 
 const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
 const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded directly by the restaurant', FAILED: 'Refund failed, still owed'};
@@ -56,5 +56,5 @@ const vat = receipt => receipt.vat.length > 0 && h('table', {id: 'vat'},
     figure(money(grossPence))))));
 
 const paid = receipt => receipt.paid.length + receipt.refunds.length > 0 && h('table', {id: 'paid'}, h('tbody', {},
-  receipt.paid.map(({way, pence}) => sum(WAYS[way], pence)),
+  receipt.paid.map(({way, pence}) => sum(METHOD_LABELS[way], pence)),
   receipt.refunds.map(({state, at, pence}) => sum(`${REFUNDS[state] ?? 'Refund on its way'}, ${fullDate(at)}`, -pence))));

@@ -1,8 +1,8 @@
 // Registers and lists webhooks: those of one restaurant, or those for all restaurants.
 
-import {saving, tick} from '../restaurants/kitchen-form.js';
+import {saving} from '../restaurants/kitchen-form.js';
 import {get, post, put, remove, withQuery} from '../shared/api.js';
-import {button, confirmed, field, fill, h, trying} from '../shared/dom.js';
+import {button, checkbox, confirmed, field, fill, h, trying} from '../shared/dom.js';
 import {copying} from '../shared/link-box.js';
 import {deliveries} from './deliveries.js';
 
@@ -35,9 +35,9 @@ export async function webhooksPanel(restaurantId, leaving) {
 function form(restaurantId, load) {
   const url = field('Endpoint URL', {id: 'webhook-url', required: true, maxlength: 500, inputmode: 'url', autocomplete: 'off', autocapitalize: 'off'},
     'Must start with https://. The endpoint receives customers’ names, addresses and phone numbers.');
-  const ticks = TYPES.map(type => tick(type.replaceAll('_', ' '), {value: `order.${type}`}));
+  const ticks = TYPES.map(type => checkbox(type.replaceAll('_', ' '), {value: `order.${type}`}));
   const some = h('div', {class: 'ticks', hidden: true}, ticks);
-  const all = tick('All events, including any added in future releases', {id: 'all-events', checked: true, onchange: () => (some.hidden = all.input.checked)});
+  const all = checkbox('All events, including any added in future releases', {id: 'all-events', checked: true, onchange: () => (some.hidden = all.input.checked)});
   const wrong = h('p', {class: 'wrong', role: 'alert'});
   return saving({
     id: 'webhook', label: 'Add webhook',

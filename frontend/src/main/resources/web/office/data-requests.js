@@ -1,9 +1,9 @@
 // Lets an operator handle a data request: show or erase the data of a customer who has asked for it.
 
 import {EXPORT_MILLIS, personalData} from '../erasure/personal-data.js';
-import {saving, tick} from '../restaurants/kitchen-form.js';
+import {saving} from '../restaurants/kitchen-form.js';
 import {get, post, withQuery} from '../shared/api.js';
-import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
+import {button, checkbox, confirmed, fill, h, notice, parts, radio} from '../shared/dom.js';
 import {addressLines, ERASED, fullDate, plural, typed} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 
@@ -11,7 +11,7 @@ import {address, go} from '../shared/router.js';
 const CHOSEN_MAX = 100;
 
 /** @param whom {account: its id} or {order: its id} */
-export const letterLinks = whom => [
+export const dataRequestLinks = whom => [
   h('a', {href: address('data', '', whom), 'data-do': 'data'}, 'Show their data'),
   h('a', {href: address('erase', '', whom), 'data-do': 'erase'}, 'Erase…')];
 
@@ -24,8 +24,8 @@ export function orderChoice() {
     fill(bar, chosen.size > CHOSEN_MAX ? `Select at most ${CHOSEN_MAX} orders at a time.` : chosen.size > 0
       && button(`Erase ${plural(chosen.size, 'selected order')}…`, () => go(address('erase', '', {order: [...chosen].join(',')})), {id: 'erase-chosen'}));
   };
-  const actions = order => !order.erased && h('div', {}, h('p', {class: 'actions'}, letterLinks({order: order.id})),
-    tick('Select for erasure', {'data-do': 'choose', checked: chosen.has(order.id), onchange: event => turn(order.id, event.target.checked)}));
+  const actions = order => !order.erased && h('div', {}, h('p', {class: 'actions'}, dataRequestLinks({order: order.id})),
+    checkbox('Select for erasure', {'data-do': 'choose', checked: chosen.has(order.id), onchange: event => turn(order.id, event.target.checked)}));
   return {bar, actions};
 }
 
@@ -53,7 +53,7 @@ export async function eraseView({query, leaving}) {
   }
   const [orders, options] = account ? [[], [await ofAccount(account, leaving)]] : await ofOrders(orderIds, leaving);
   const choices = options.map(({label, refusal}, index) => [
-    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'whom', value: index, required: true, checked: options.length === 1, disabled: Boolean(refusal)}), label),
+    radio(label, {name: 'whom', value: index, required: true, checked: options.length === 1, disabled: Boolean(refusal)}),
     refusal && h('p', {class: 'hint'}, refusal)]);
   const form = saving({
     id: 'erase', label: 'Erase',

@@ -46,7 +46,7 @@ const SETTINGS = {
   addressExceptions: ['Webhook exceptions', addresses => addresses.join(', ') || 'none'],
 };
 
-export async function recordView({query, leaving}) {
+export async function auditLogView({query, leaving}) {
   const kind = Object.keys(KINDS).find(each => each === query.get('kind')) ?? '';
   const page = cursor => get(withQuery('/v1/record', {kind, cursor}), {signal: leaving});
   const choices = [['', 'Everything'], ...Object.entries(KINDS).map(([value, [label]]) => [value, label])];

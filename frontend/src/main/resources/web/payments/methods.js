@@ -1,10 +1,10 @@
 // The payment methods, and the customer's choice of one at checkout.
 
 import {get} from '../shared/api.js';
-import {fill, h, notice} from '../shared/dom.js';
+import {fill, h, notice, radio} from '../shared/dom.js';
 import {read, write} from '../shared/store.js';
 
-export const WAYS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Card online'};
+export const METHOD_LABELS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Card online'};
 const HOW = {CASH: 'in cash', CARD_AT_DOOR: 'by card'};
 
 export const atTheDoor = methods => methods.filter(method => method !== 'ONLINE');
@@ -31,7 +31,7 @@ export function playgroundNotice() {
  * @param wanted what was chosen for this order before; undefined for nothing
  * @return an element with offer(methods, service), and method(): undefined if the restaurant has stated none
  */
-export function wayChoice(wanted, chosen) {
+export function methodChoice(wanted, chosen) {
   const element = h('div');
   const words = h('div', {'aria-live': 'polite'});
   let offered = {methods: [], service: ''};
@@ -47,16 +47,15 @@ export function wayChoice(wanted, chosen) {
     explain();
     chosen(value);
   };
-  const radio = value => h('label', {class: 'choice'},
-    h('input', {type: 'radio', name: 'way', value, checked: value === method(), onchange: () => choose(value)}),
-    value === 'CARD_AT_DOOR' && offered.service === 'COLLECTION' ? 'Card at the counter' : WAYS[value]);
+  const option = value => radio(value === 'CARD_AT_DOOR' && offered.service === 'COLLECTION' ? 'Card at the counter' : METHOD_LABELS[value],
+    {name: 'way', value, checked: value === method(), onchange: () => choose(value)});
   element.method = method;
   element.offer = (methods, service) => {
     // Each new price offers them again, and must not take the focus away.
     if (JSON.stringify(offered) !== JSON.stringify({methods, service})) {
       offered = {methods, service};
       explain();
-      fill(element, methods.length > 1 ? h('fieldset', {class: 'panel ways'}, h('legend', {}, 'Payment method'), methods.map(radio), words) : words);
+      fill(element, methods.length > 1 ? h('fieldset', {class: 'panel ways'}, h('legend', {}, 'Payment method'), methods.map(option), words) : words);
     }
   };
   return element;

@@ -4,7 +4,7 @@ import {h, notice} from '../shared/dom.js';
 import {endedUnpaid, isOver, money} from '../shared/format.js';
 import {isNoLongerPaid, overpaid, toCollect} from './due.js';
 import {receiptLink, refundList, refundsInBrief} from './refunds.js';
-import {where, whereAndHow} from './ways.js';
+import {where, whereAndHow} from './methods.js';
 
 const isLost = ({status}) => isOver(status) && status !== 'COMPLETED';
 
@@ -15,7 +15,7 @@ const OF_A_HOLD = {
 };
 
 /** For the order's page. An order that awaits its payment has a panel of its own. */
-export function standing(order) {
+export function paymentStatus(order) {
   const text = sentences(order).filter(Boolean).join(' ');
   return [
     isNoLongerPaid(order) ? notice('warn', h('p', {id: 'how-to-pay'}, lapsed(order))) : text && h('p', {id: 'how-to-pay'}, text),
@@ -51,7 +51,7 @@ function sentences(order) {
 }
 
 /** A few words for the list of orders. Empty if the status says it all. */
-export function standingInBrief(order) {
+export function briefPaymentStatus(order) {
   const {method, online} = order.payment ?? {};
   const back = refundsInBrief(order);
   return [

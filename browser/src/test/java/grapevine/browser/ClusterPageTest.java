@@ -25,7 +25,7 @@ import org.openqa.selenium.JavascriptExecutor;
 class ClusterPageTest {
   private static final Duration SOON = Duration.ofSeconds(15);
   private static final String ALL_WELL =
-      "3 of 3 replica managers answer; all have the same state; nothing held back";
+      "3 of 3 replica managers responding; all have the same state; nothing held back";
 
   /** How long a button waits for the second click that confirms it. */
   static final int CONFIRM_MILLIS = 4_000;

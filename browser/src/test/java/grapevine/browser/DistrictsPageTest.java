@@ -31,7 +31,7 @@ class DistrictsPageTest {
     browser.type("#districts", "ls5, 6");
     look("courier");
     browser.click("#choose-districts");
-    browser.awaitText("#area", "Picked up in LS5, 6");
+    browser.awaitText("#area", "Pick-ups in LS5, 6");
     assertThat(browser.text(Workers.card(order))).contains("To LS7 3PD").doesNotContain("away");
     // The checkout asks for addresses to suggest, and gets 404 where there are none.
     assertThat(browser.complaints())

@@ -2,7 +2,7 @@ package grapevine.benchmark;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -87,7 +87,7 @@ final class FrontEndApi implements AutoCloseable {
       }
       onAnswer.accept(response);
       return Json.read(body(response), type);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       throw new BenchFailure(
           request.url() + " did not answer like a Grapevine front end: " + e.getMessage());
     } catch (IOException e) {

@@ -6,7 +6,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * Makes thread-safe caches of limited size. A full cache keeps what is used most often, so it may
- * drop a new entry at once. Use it only for values that can be computed again, and {@link LastUsed}
+ * drop a new entry at once. Use it only for values that can be computed again, and {@link LruMaps}
  * for limits and other state.
  */
 public final class Caches {

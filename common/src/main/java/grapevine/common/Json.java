@@ -68,7 +68,7 @@ public final class Json {
   }
 
   /**
-   * Reads exactly one value. Anything else throws a {@link JsonRefused} that says where and why.
+   * Reads exactly one value. Anything else throws a {@link InvalidJsonException} that says where and why.
    */
   public static <T> T read(byte[] json, Class<T> type) {
     return read(STRICT, json, type);
@@ -90,11 +90,11 @@ public final class Json {
     try {
       T value = readers.get(type).readValue(json);
       if (value == null) {
-        throw JsonRefused.nullDocument();
+        throw InvalidJsonException.nullDocument();
       }
       return value;
     } catch (JsonProcessingException e) {
-      throw JsonRefused.because(e);
+      throw InvalidJsonException.because(e);
     } catch (IOException e) {
       throw new UncheckedIOException("reading from memory failed", e);
     }
@@ -129,7 +129,7 @@ public final class Json {
                     .build())
             .build();
     return JsonMapper.builder(factory)
-        .annotationIntrospector(new SealedNames())
+        .annotationIntrospector(new JsonSubtypeNames())
         .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

@@ -9,7 +9,7 @@ import grapevine.common.fuzz.ProtocolValues;
 import grapevine.common.link.LinkCodec;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.common.security.TokenSigner;
 import grapevine.common.tls.Invitation;
 import grapevine.common.tls.ProcessIdentity;
@@ -108,7 +108,7 @@ class GeneratedInputsTest {
 
   @Test
   void signed_guests() {
-    GuestSigner signer = new GuestSigner(KEY);
+    GuestIdSigner signer = new GuestIdSigner(KEY);
     Fuzz.texts(ROUNDS, random -> signer.sign(signer.guestOf("key " + random.nextInt(50))))
         .drive(
             text -> signer.verify(text).orElseThrow(Fuzz.Refused::new),

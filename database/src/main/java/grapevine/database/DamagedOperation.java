@@ -12,27 +12,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A damaged row of {@code operation} that {@link RowScrub} found. If its checked column is damaged,
+ * A damaged row of {@code operation} that {@link RowScrubber} found. If its checked column is damaged,
  * a peer must send the operation. Otherwise only its lookup columns or indexes are damaged.
  *
  * @param intact the content of the checked column; null if that is damaged
  */
-public record DamagedOperation(Found found, OperationRow intact) {
+public record DamagedOperation(RawRow found, OperationRow intact) {
   /**
    * A row as it stands in the table.
    *
    * @param id the row's id, which is the operation's sequence number
    */
-  record Found(long id, long kind, CallId callId, IndexEntry indexEntry, Payload stored) {
+  record RawRow(long id, long kind, CallId callId, IndexEntry indexEntry, Payload stored) {
     static final String SELECT =
         "SELECT id, kind, call_high, call_low, subject, audience, at_millis, row FROM operation ";
 
     /** Reads a row of {@link #SELECT}. */
-    static Found read(ResultSet row) throws SQLException {
+    static RawRow read(ResultSet row) throws SQLException {
       Long subject = optional(row, 5);
       Long audience = optional(row, 6);
       byte[] bytes = row.getBytes(8);
-      return new Found(
+      return new RawRow(
           row.getLong(1),
           row.getLong(2),
           OperationTable.callIdIn(row, 3),

@@ -19,7 +19,7 @@ public final class DatabaseCopy {
    * @param tail the rows that the database lacked before this call
    * @param target must not exist
    */
-  static void make(Path database, List<LogTable.Stored> tail, Path target) {
+  static void make(Path database, List<LogTable.StoredRow> tail, Path target) {
     rewrite(database, target);
     complete(target, tail);
   }
@@ -37,7 +37,7 @@ public final class DatabaseCopy {
     }
   }
 
-  private static void complete(Path copy, List<LogTable.Stored> tail) {
+  private static void complete(Path copy, List<LogTable.StoredRow> tail) {
     try (SqliteConnection connection = SqliteConnection.openCopy(copy)) {
       LogTable.insertAfter(connection, LogTable.lastIn(connection), tail);
       connection.update("DELETE FROM identity");

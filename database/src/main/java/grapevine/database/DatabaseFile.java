@@ -20,8 +20,8 @@ record DatabaseFile(
     DirectoryLock lock,
     SqliteConnection writer,
     SqliteConnection reader,
-    Writeback writeback,
-    PageGaps gaps,
+    IncrementalSync writeback,
+    PageGapCleaner gaps,
     MemberId owner,
     boolean isNew)
     implements AutoCloseable {
@@ -41,7 +41,7 @@ record DatabaseFile(
     try {
       SnapshotInstall.finish(directory);
       syncWhatIsThere(path);
-      PageGaps gaps = new PageGaps(path);
+      PageGapCleaner gaps = new PageGapCleaner(path);
       writer = SqliteConnection.openWriter(path);
       writer.clearAfterCheckpoints(gaps);
       boolean isNew = Schema.isMissing(writer);
@@ -52,7 +52,7 @@ record DatabaseFile(
       }
       reader = SqliteConnection.openReader(path);
       return opener.apply(
-          new DatabaseFile(path, lock, writer, reader, new Writeback(path), gaps, owner, isNew));
+          new DatabaseFile(path, lock, writer, reader, new IncrementalSync(path), gaps, owner, isNew));
     } catch (RuntimeException e) {
       if (reader != null) {
         reader.close();

@@ -42,15 +42,15 @@ final class DiskWriter implements AutoCloseable {
   private final DatabaseFile file;
   private final SqliteConnection connection;
   private final Schema schema;
-  private final TableSchedule schedule;
+  private final TableWriteSchedule schedule;
   private final MemberTable memberTable;
   private final LogTable log;
   private final LogTail tail;
   private final ValueTable table;
   private final TableWriter tables;
-  private final Repairs repairs;
-  private final FactRequestHashes requestHashes;
-  private final Purges purges = new Purges();
+  private final RepairQueue repairs;
+  private final LegacyRequestHashes requestHashes;
+  private final PurgeQueue purges = new PurgeQueue();
   private final OrderingState value;
   private WriteListener listener = WriteListener.NONE;
   private StateRow written;
@@ -65,7 +65,7 @@ final class DiskWriter implements AutoCloseable {
   DiskWriter(
       DatabaseFile file,
       Schema schema,
-      TableSchedule schedule,
+      TableWriteSchedule schedule,
       StateRow written,
       ValueTable table,
       OrderingState value) {
@@ -80,8 +80,8 @@ final class DiskWriter implements AutoCloseable {
     this.log = new LogTable(connection, written.logFirst());
     this.tail = new LogTail(file.path(), file.owner(), LogTable.lastIn(connection));
     this.tables = new TableWriter(connection, table);
-    this.repairs = new Repairs(table);
-    this.requestHashes = new FactRequestHashes(file.path(), connection);
+    this.repairs = new RepairQueue(table);
+    this.requestHashes = new LegacyRequestHashes(file.path(), connection);
   }
 
   /** Verifies the log, and executes again what the tables lack. Call this first. */
@@ -89,7 +89,7 @@ final class DiskWriter implements AutoCloseable {
     members = memberTable.read();
     timestamps = written.timestamps();
     RecoveredLog records = new RecoveredLog();
-    for (LogTable.Recovered batch : log.recover(written.logWritten(), tail.rows())) {
+    for (LogTable.RecoveredRow batch : log.recover(written.logWritten(), tail.rows())) {
       batch.executed().forEach(value::executeAgain);
       timestamps = batch.timestamps();
       records.add(batch.appended());
@@ -118,7 +118,7 @@ final class DiskWriter implements AutoCloseable {
     tables.runOn(executor);
   }
 
-  Repairs repairs() {
+  RepairQueue repairs() {
     return repairs;
   }
 
@@ -142,7 +142,7 @@ final class DiskWriter implements AutoCloseable {
   }
 
   /** The rows of the log that the database lacks. Any thread. */
-  List<LogTable.Stored> tailRows() {
+  List<LogTable.StoredRow> tailRows() {
     return tail.rows();
   }
 
@@ -173,7 +173,7 @@ final class DiskWriter implements AutoCloseable {
    * any. The value must read from a newer snapshot of the tables afterwards.
    */
   boolean forgetWritten() {
-    Optional<TableWriter.Written> done = tables.poll();
+    Optional<TableWriter.WrittenBatch> done = tables.poll();
     done.ifPresent(this::forget);
     requireUsable();
     return done.isPresent();
@@ -232,7 +232,7 @@ final class DiskWriter implements AutoCloseable {
     return value.sequence() - tables.sequence().orElse(written.sequence());
   }
 
-  private LogTable.Stored nextRow(Commit commit) {
+  private LogTable.StoredRow nextRow(Commit commit) {
     return log.next(commit.timestamps, commit.appended, value.executedSinceCommit());
   }
 
@@ -250,7 +250,7 @@ final class DiskWriter implements AutoCloseable {
     tail.forgetUpTo(log.last());
     if (batch.isPresent()) {
       value.beginWriting();
-      forget(new TableWriter.Written(batch.get(), System.nanoTime() - beganNanos));
+      forget(new TableWriter.WrittenBatch(batch.get(), System.nanoTime() - beganNanos));
     }
     if (commit.rewriting != null) {
       purges.logIsRewritten();
@@ -268,7 +268,7 @@ final class DiskWriter implements AutoCloseable {
     while (isStepDue) {
       isStepDue = schema.takeStep(connection, value.level());
     }
-    List<LogTable.Stored> rows = new ArrayList<>();
+    List<LogTable.StoredRow> rows = new ArrayList<>();
     if (commit.rewriting != null) {
       log.rewrite(commit.timestamps, commit.rewriting);
     } else {
@@ -321,12 +321,12 @@ final class DiskWriter implements AutoCloseable {
     return schedule.isDue(written.sequence(), value.sequence(), commits, tail.bytes(), now);
   }
 
-  private TableWriter.Batch batch(Timestamps of, List<LogTable.Stored> rows) {
+  private TableWriter.Batch batch(Timestamps of, List<LogTable.StoredRow> rows) {
     StateRow state = new StateRow(of, value.digest(), value.sequence(), log.first(), log.last());
     return new TableWriter.Batch(rows, value.recent(), state, value.openWork().hasOrphans());
   }
 
-  private void forget(TableWriter.Written done) {
+  private void forget(TableWriter.WrittenBatch done) {
     written = done.batch().state();
     tail.forgetUpTo(written.logWritten());
     table.committed(done.batch().rows());
@@ -342,7 +342,7 @@ final class DiskWriter implements AutoCloseable {
   void gather() {
     purges.giveWay();
     tables.await().ifPresent(this::forget);
-    List<LogTable.Stored> rows = tail.rows();
+    List<LogTable.StoredRow> rows = tail.rows();
     if (!rows.isEmpty()) {
       requireUsable();
       connection.rollback(); // A defect may have ended a commit halfway.

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Clears the database file and its write-ahead log of everything that was deleted (R29). If the
- * file is {@linkplain PageGaps clean}, it is enough to empty the write-ahead log. Otherwise the
+ * file is {@linkplain PageGapCleaner clean}, it is enough to empty the write-ahead log. Otherwise the
  * file is rewritten, which also gives its free space back.
  *
  * <p>The work comes in steps, and the tables are written between them. Whoever has the writing
@@ -38,7 +38,7 @@ final class FilePurge {
 
   private final DatabaseFile file;
   private final SqliteConnection connection;
-  private final FactRequestHashes hashes;
+  private final LegacyRequestHashes hashes;
   private final LongPredicate hasRoomFor;
   private Stage stage = Stage.LEFTOVERS;
   private boolean isRewritten;
@@ -47,7 +47,7 @@ final class FilePurge {
   /**
    * @param hasRoomFor whether so many bytes of the disk may be used for a while
    */
-  FilePurge(DatabaseFile file, FactRequestHashes hashes, LongPredicate hasRoomFor) {
+  FilePurge(DatabaseFile file, LegacyRequestHashes hashes, LongPredicate hasRoomFor) {
     this.file = file;
     this.connection = file.writer();
     this.hashes = hashes;

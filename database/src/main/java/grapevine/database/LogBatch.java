@@ -31,7 +31,7 @@ record LogBatch(
     Dot dot();
   }
 
-  record Full(LogRecord record) implements Entry {
+  record FullRecord(LogRecord record) implements Entry {
     @Override
     public Dot dot() {
       return record.dot();
@@ -59,7 +59,7 @@ record LogBatch(
         writer.put(stub.dot);
         writer.put(stub.first);
       } else {
-        writer.put(((Full) entry).record);
+        writer.put(((FullRecord) entry).record);
       }
     }
     sink.putCount(forced.size(), COUNT_MAX);
@@ -90,7 +90,7 @@ record LogBatch(
       appended.add(
           source.readBoolean()
               ? new Stub(reader.readDot(), reader.readDot())
-              : new Full(reader.readLogRecord()));
+              : new FullRecord(reader.readLogRecord()));
     }
     List<LogRecord> forced = new ArrayList<>();
     for (int left = source.readCount(COUNT_MAX, ENTRY_BYTES_MIN); left > 0; left--) {

@@ -37,14 +37,14 @@ final class LogTable {
   private static final int CHAIN_UPDATES_MAX = 1_024;
 
   private final SqliteConnection connection;
-  private final ArrayDeque<Kept> kept = new ArrayDeque<>();
+  private final ArrayDeque<RetainedRow> kept = new ArrayDeque<>();
   // The first record of each update and its row, for the stubs in later rows. Only looked up by
   // key, so its order has no effect.
-  private final Map<CallId, Facts> factsOf = new HashMap<>();
+  private final Map<CallId, FirstRecord> factsOf = new HashMap<>();
   private long first;
   private long last;
   // The rows of the open transaction.
-  private final List<Noting> unsynced = new ArrayList<>();
+  private final List<RowTracker> unsynced = new ArrayList<>();
   private long unsyncedFirst;
 
   /**
@@ -53,13 +53,13 @@ final class LogTable {
    * @param highest the highest record of each origin in it
    * @param oldestNeeded the first row that this one's stubs need
    */
-  private record Kept(
+  private record RetainedRow(
       long id, VectorTimestamp highest, long oldestNeeded, List<CallId> factsHere) {}
 
-  private record Facts(LogRecord record, long row) {}
+  private record FirstRecord(LogRecord record, long row) {}
 
   /** A row as it stands in the table. */
-  record Stored(long id, Payload body, long crc) {
+  record StoredRow(long id, Payload body, long crc) {
     boolean isWhole() {
       return checksum(id, body.bytes()).value() == crc;
     }
@@ -75,7 +75,7 @@ final class LogTable {
   }
 
   /** Returns the next rows after row {@code after}. */
-  static List<Stored> stored(SqliteConnection connection, long after, int rowsMax) {
+  static List<StoredRow> stored(SqliteConnection connection, long after, int rowsMax) {
     return connection.all(
         LogTable::stored,
         "SELECT id, body, crc FROM log WHERE id > ? ORDER BY id LIMIT ?",
@@ -84,15 +84,15 @@ final class LogTable {
   }
 
   /** Inserts those of the rows whose number is above {@code after}. */
-  static void insertAfter(SqliteConnection connection, long after, List<Stored> rows) {
-    for (Stored row : rows) {
+  static void insertAfter(SqliteConnection connection, long after, List<StoredRow> rows) {
+    for (StoredRow row : rows) {
       if (row.id > after) {
         insert(connection, row);
       }
     }
   }
 
-  private static void insert(SqliteConnection connection, Stored row) {
+  private static void insert(SqliteConnection connection, StoredRow row) {
     connection.update(
         "INSERT INTO log (id, body, crc) VALUES (?, ?, ?)", row.id, row.body.bytes(), row.crc);
   }
@@ -108,9 +108,9 @@ final class LogTable {
   }
 
   /** Reads the columns id, body and crc. */
-  static Stored stored(ResultSet row) throws SQLException {
+  static StoredRow stored(ResultSet row) throws SQLException {
     byte[] body = row.getBytes(2);
-    return new Stored(
+    return new StoredRow(
         row.getLong(1), body == null ? Payload.EMPTY : Payload.of(body), row.getLong(3));
   }
 
@@ -135,14 +135,14 @@ final class LogTable {
   }
 
   /** Makes the row of the next commit, which the caller stores. Call this once for each commit. */
-  Stored next(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {
-    Noting noting = new Noting(last() + 1);
+  StoredRow next(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {
+    RowTracker noting = new RowTracker(last() + 1);
     List<LogBatch.Entry> entries = new ArrayList<>(appended.size());
     for (LogRecord record : appended) {
-      Facts known = noting.facts(record.callId());
+      FirstRecord known = noting.facts(record.callId());
       boolean isSame = known != null && known.record.update().equals(record.update());
       entries.add(
-          isSame ? new LogBatch.Stub(record.dot(), known.record.dot()) : new LogBatch.Full(record));
+          isSame ? new LogBatch.Stub(record.dot(), known.record.dot()) : new LogBatch.FullRecord(record));
       noting.note(record, isSame ? known : null);
     }
     List<LogRecord> forced =
@@ -161,24 +161,24 @@ final class LogTable {
     int from = 0;
     do {
       List<LogRecord> part = records.subList(from, Math.min(records.size(), from + PART_RECORDS));
-      Noting noting = new Noting(last() + 1);
+      RowTracker noting = new RowTracker(last() + 1);
       part.forEach(record -> noting.note(record, null));
       List<LogBatch.Entry> entries = new ArrayList<>(part.size());
-      part.forEach(record -> entries.add(new LogBatch.Full(record)));
+      part.forEach(record -> entries.add(new LogBatch.FullRecord(record)));
       insert(connection, numbered(new LogBatch(timestamps, entries, List.of(), List.of()), noting));
       from += part.size();
     } while (from < records.size());
   }
 
-  private Stored numbered(LogBatch batch, Noting noting) {
+  private StoredRow numbered(LogBatch batch, RowTracker noting) {
     byte[] body = batch.encode();
     unsynced.add(noting);
-    return new Stored(noting.id, Payload.of(body), checksum(noting.id, body).value());
+    return new StoredRow(noting.id, Payload.of(body), checksum(noting.id, body).value());
   }
 
   /** Call this when the open transaction is on the disk. */
   void committed() {
-    unsynced.forEach(Noting::keep);
+    unsynced.forEach(RowTracker::keep);
     unsynced.clear();
     while (!kept.isEmpty() && kept.peek().id < unsyncedFirst) {
       forget(kept.remove());
@@ -200,15 +200,15 @@ final class LogTable {
    *
    * @param written the tables contain everything that was executed up to this row
    */
-  List<Recovered> recover(long written) {
+  List<RecoveredRow> recover(long written) {
     return recover(written, List.of());
   }
 
   /** The same, if the table's rows are followed by those of a {@link LogTail}. */
-  List<Recovered> recover(long written, List<Stored> tail) {
-    List<Recovered> batches = new ArrayList<>();
+  List<RecoveredRow> recover(long written, List<StoredRow> tail) {
+    List<RecoveredRow> batches = new ArrayList<>();
     Map<Dot, LogRecord> records = new HashMap<>();
-    Consumer<Stored> add =
+    Consumer<StoredRow> add =
         row -> batches.add(recovered(row.id, row.verified(), row.id > written, records));
     connection.each(row -> add.accept(stored(row)), "SELECT id, body, crc FROM log ORDER BY id");
     tail.forEach(add);
@@ -216,24 +216,24 @@ final class LogTable {
   }
 
   /** One row as read at a start, with full records in place of its stubs. */
-  record Recovered(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {}
+  record RecoveredRow(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {}
 
   /**
    * Gives up the oldest rows, so that {@link #first} rises; the caller deletes them. A row can go
    * if it has no record above the floor and no stub in a remaining row needs it.
    */
   void discard(VectorTimestamp floor) {
-    ArrayDeque<Kept> rows = new ArrayDeque<>(kept);
+    ArrayDeque<RetainedRow> rows = new ArrayDeque<>(kept);
     unsynced.forEach(noting -> rows.add(noting.row()));
     long end = first - 1;
-    for (Kept row : rows) {
+    for (RetainedRow row : rows) {
       if (!floor.covers(row.highest)) {
         break;
       }
       end = row.id;
     }
-    for (Iterator<Kept> newestFirst = rows.descendingIterator(); newestFirst.hasNext(); ) {
-      Kept row = newestFirst.next();
+    for (Iterator<RetainedRow> newestFirst = rows.descendingIterator(); newestFirst.hasNext(); ) {
+      RetainedRow row = newestFirst.next();
       if (row.id > end) {
         end = Math.min(end, row.oldestNeeded - 1);
       }
@@ -249,30 +249,30 @@ final class LogTable {
    */
   VectorTimestamp seal() {
     factsOf.clear();
-    return kept.stream().map(Kept::highest).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+    return kept.stream().map(RetainedRow::highest).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
   }
 
-  private void forget(Kept row) {
+  private void forget(RetainedRow row) {
     for (CallId callId : row.factsHere) {
-      Facts facts = factsOf.get(callId);
+      FirstRecord facts = factsOf.get(callId);
       if (facts != null && facts.row == row.id) {
         factsOf.remove(callId);
       }
     }
   }
 
-  private Recovered recovered(
+  private RecoveredRow recovered(
       long id, LogBatch batch, boolean isToBeExecuted, Map<Dot, LogRecord> records) {
     if (id != last + 1) {
       throw new DamagedRecordException(TABLE, Long.toString(last + 1), "the row is missing");
     }
-    Noting noting = new Noting(id);
+    RowTracker noting = new RowTracker(id);
     List<LogRecord> appended = new ArrayList<>();
     for (LogBatch.Entry entry : batch.appended()) {
       LogRecord record =
           entry instanceof LogBatch.Stub stub
               ? new LogRecord(stub.dot(), known(id, stub.first(), records).update())
-              : ((LogBatch.Full) entry).record();
+              : ((LogBatch.FullRecord) entry).record();
       noting.note(record, entry instanceof LogBatch.Stub ? noting.facts(record.callId()) : null);
       records.put(record.dot(), record);
       appended.add(record);
@@ -284,7 +284,7 @@ final class LogTable {
       batch.forced().forEach(record -> records.put(record.dot(), record));
       batch.executed().forEach(dot -> executed.add(known(id, dot, records)));
     }
-    return new Recovered(batch.timestamps(), appended, executed);
+    return new RecoveredRow(batch.timestamps(), appended, executed);
   }
 
   private static LogRecord known(long id, Dot dot, Map<Dot, LogRecord> records) {
@@ -301,33 +301,33 @@ final class LogTable {
   }
 
   /** Collects what is needed to decide later whether a row can be deleted. */
-  private final class Noting {
+  private final class RowTracker {
     private final long id;
-    private final Map<CallId, Facts> factsHere = new LinkedHashMap<>();
+    private final Map<CallId, FirstRecord> factsHere = new LinkedHashMap<>();
     private VectorTimestamp highest = VectorTimestamp.ZERO;
     private long oldestNeeded;
 
-    Noting(long id) {
+    RowTracker(long id) {
       this.id = id;
       this.oldestNeeded = id;
     }
 
-    Facts facts(CallId callId) {
-      Facts here = factsHere.get(callId);
+    FirstRecord facts(CallId callId) {
+      FirstRecord here = factsHere.get(callId);
       return here != null ? here : factsOf.get(callId);
     }
 
-    void note(LogRecord record, Facts facts) {
+    void note(LogRecord record, FirstRecord facts) {
       highest = highest.with(record.origin(), record.dot().n());
       if (facts == null) {
-        factsHere.put(record.callId(), new Facts(record, id));
+        factsHere.put(record.callId(), new FirstRecord(record, id));
       } else {
         oldestNeeded = Math.min(oldestNeeded, facts.row);
       }
     }
 
-    Kept row() {
-      return new Kept(id, highest, oldestNeeded, List.copyOf(factsHere.keySet()));
+    RetainedRow row() {
+      return new RetainedRow(id, highest, oldestNeeded, List.copyOf(factsHere.keySet()));
     }
 
     void keep() {

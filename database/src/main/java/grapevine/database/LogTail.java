@@ -40,7 +40,7 @@ final class LogTail implements AutoCloseable {
   private final MemberId owner;
   private final FileChannel[] files = new FileChannel[ENDINGS.size()];
   // The rows that the database lacks. Guarded by this.
-  private final ArrayDeque<LogTable.Stored> rows;
+  private final ArrayDeque<LogTable.StoredRow> rows;
   private int current;
   private long position;
   private boolean hasRecovered;
@@ -61,13 +61,13 @@ final class LogTail implements AutoCloseable {
   }
 
   /** Returns the whole rows with a number above {@code after}, in sequence. */
-  static List<LogTable.Stored> read(Path database, MemberId owner, long after) {
-    TreeMap<Long, LogTable.Stored> found = new TreeMap<>();
+  static List<LogTable.StoredRow> read(Path database, MemberId owner, long after) {
+    TreeMap<Long, LogTable.StoredRow> found = new TreeMap<>();
     for (Path file : filesOf(database)) {
       ByteBuffer bytes = ByteBuffer.wrap(contentOf(file));
       int at = 0;
       while (at + HEAD_BYTES <= bytes.limit()) {
-        Optional<LogTable.Stored> row = rowAt(bytes, at, owner);
+        Optional<LogTable.StoredRow> row = rowAt(bytes, at, owner);
         row.ifPresent(whole -> found.put(whole.id(), whole));
         at += row.map(whole -> HEAD_BYTES + whole.body().length()).orElse(1);
       }
@@ -83,7 +83,7 @@ final class LogTail implements AutoCloseable {
     }
   }
 
-  private static Optional<LogTable.Stored> rowAt(ByteBuffer bytes, int at, MemberId owner) {
+  private static Optional<LogTable.StoredRow> rowAt(ByteBuffer bytes, int at, MemberId owner) {
     if (bytes.position(at).getLong() != owner.incarnation()) {
       return Optional.empty();
     }
@@ -95,8 +95,8 @@ final class LogTail implements AutoCloseable {
     }
     byte[] body = new byte[length];
     bytes.get(body);
-    return Optional.of(new LogTable.Stored(id, Payload.of(body), crc))
-        .filter(LogTable.Stored::isWhole);
+    return Optional.of(new LogTable.StoredRow(id, Payload.of(body), crc))
+        .filter(LogTable.StoredRow::isWhole);
   }
 
   /**
@@ -111,7 +111,7 @@ final class LogTail implements AutoCloseable {
    *
    * @throws DiskFullException the row does not count, and the next one takes its place
    */
-  void append(LogTable.Stored row) {
+  void append(LogTable.StoredRow row) {
     requireUsable();
     ByteBuffer bytes =
         ByteBuffer.allocate(HEAD_BYTES + row.body().length())
@@ -138,7 +138,7 @@ final class LogTail implements AutoCloseable {
         files[current].write(bytes, position + bytes.position());
       }
     } catch (IOException e) {
-      if (DiskRoom.isMissingFor(e)) {
+      if (DiskFullCheck.isMissingFor(e)) {
         throw new DiskFullException("no room on the disk for the log: " + e.getMessage(), e);
       }
       throw failed("write", e);
@@ -183,7 +183,7 @@ final class LogTail implements AutoCloseable {
   }
 
   /** The rows that the database lacks, as far as this class was told. Any thread. */
-  synchronized List<LogTable.Stored> rows() {
+  synchronized List<LogTable.StoredRow> rows() {
     return List.copyOf(rows);
   }
 

@@ -271,12 +271,12 @@ record OperationTable(
   long verify() {
     long[] digest = {0};
     connection.each(
-        columns -> digest[0] += verified(DamagedOperation.Found.read(columns)).hash(),
-        DamagedOperation.Found.SELECT);
+        columns -> digest[0] += verified(DamagedOperation.RawRow.read(columns)).hash(),
+        DamagedOperation.RawRow.SELECT);
     return digest[0];
   }
 
-  private OperationRow verified(DamagedOperation.Found found) {
+  private OperationRow verified(DamagedOperation.RawRow found) {
     OperationRow row = found.decoded(members);
     if (!found.agreesWith(row)) {
       throw new DamagedRecordException(

@@ -61,7 +61,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     this.table = new ValueTable(file.writer(), file.reader(), written);
     this.value = new OrderingState(table, written.sequence(), written.digest(), this::executed);
     value.openWork().observe(changed::add);
-    TableSchedule schedule = new TableSchedule(file.owner(), recentMax);
+    TableWriteSchedule schedule = new TableWriteSchedule(file.owner(), recentMax);
     this.writer = new DiskWriter(file, schema, schedule, written, table, value);
     this.recovered = writer.recover();
     this.members = recovered.members();
@@ -78,7 +78,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    * @throws DamagedRecordException a row that is needed at the start is damaged
    */
   public static ReplicaDatabase open(Path directory, String name, LongSupplier newIncarnation) {
-    return open(directory, name, newIncarnation, TableSchedule.RECENT_MAX);
+    return open(directory, name, newIncarnation, TableWriteSchedule.RECENT_MAX);
   }
 
   /**
@@ -230,7 +230,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** As {@link #purge(LongPredicate)}, with all room that the file system has. */
   public CompletableFuture<Void> purge() {
-    return purge(bytes -> DiskRoom.isFreeIn(file.directory(), bytes));
+    return purge(bytes -> DiskFullCheck.isFreeIn(file.directory(), bytes));
   }
 
   /**
@@ -267,8 +267,8 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   }
 
   /** Opens a scrub for one thread. Any thread. Close it before this database. */
-  public RowScrub newScrub() {
-    return new RowScrub(file.openReader(), table.openWork()::foundDamaged);
+  public RowScrubber newScrub() {
+    return new RowScrubber(file.openReader(), table.openWork()::foundDamaged);
   }
 
   /** For tests and simulations: while true, commits find the disk full. */

@@ -69,7 +69,7 @@ final class SalvagedLog {
   }
 
   private Optional<LogRecord> record(LogBatch.Entry entry) {
-    if (entry instanceof LogBatch.Full full) {
+    if (entry instanceof LogBatch.FullRecord full) {
       return Optional.of(full.record());
     }
     LogRecord facts = records.get(((LogBatch.Stub) entry).first());

@@ -33,11 +33,11 @@ public final class SnapshotInstall {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  private final Salvage salvage;
+  private final SalvagedDatabase salvage;
   private final DurableState theirs;
   private final VectorTimestamp theirLog;
 
-  private SnapshotInstall(Salvage salvage, DurableState theirs) {
+  private SnapshotInstall(SalvagedDatabase salvage, DurableState theirs) {
     this.salvage = salvage;
     this.theirs = theirs;
     this.theirLog = logged(theirs);
@@ -49,7 +49,7 @@ public final class SnapshotInstall {
    * @throws DatabaseRefusedException it is not a snapshot that this program can read
    * @throws DamagedRecordException a row of it is damaged
    */
-  public static void install(Salvage salvage, Path snapshot) {
+  public static void install(SalvagedDatabase salvage, Path snapshot) {
     install(
         salvage.directory(),
         salvage.owner(),

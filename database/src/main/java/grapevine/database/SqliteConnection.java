@@ -67,7 +67,7 @@ final class SqliteConnection implements AutoCloseable {
   private final boolean isWriter;
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
   // Null if the file is not in service, as a copy is.
-  private PageGaps gaps;
+  private PageGapCleaner gaps;
   private boolean isUsed;
   private volatile boolean isPretendedFull;
   private volatile StorageFailedException failure;
@@ -148,7 +148,7 @@ final class SqliteConnection implements AutoCloseable {
     }
   }
 
-  void clearAfterCheckpoints(PageGaps newGaps) {
+  void clearAfterCheckpoints(PageGapCleaner newGaps) {
     gaps = newGaps;
   }
 
@@ -300,7 +300,7 @@ final class SqliteConnection implements AutoCloseable {
    * @param bytes the size of the log's file
    */
   boolean emptyWriteAheadLog(long bytes, BooleanSupplier isStopped) {
-    long piece = Writeback.FREED_BYTES_MAX;
+    long piece = IncrementalSync.FREED_BYTES_MAX;
     for (long kept = bytes - piece; kept > 0; kept -= piece) {
       if (isStopped.getAsBoolean() || !shortenWriteAheadLog(kept)) {
         return false;
@@ -511,7 +511,7 @@ final class SqliteConnection implements AutoCloseable {
       // SQLITE_IOERR_SHMSIZE means that the index of the write-ahead log could not grow.
       case SQLITE_FULL, SQLITE_IOERR_SHMSIZE -> true;
       // SQLite does not recognize an exceeded quota. It only reports that a write failed.
-      case SQLITE_IOERR_WRITE -> DiskRoom.isMissingIn(directory, PROBE_BYTES);
+      case SQLITE_IOERR_WRITE -> DiskFullCheck.isMissingIn(directory, PROBE_BYTES);
       default -> false;
     };
   }

@@ -20,16 +20,16 @@ final class TableWriter {
    * @param log the rows of the log that the database lacks, up to the state's last one
    * @param state the state that the tables hold afterwards
    */
-  record Batch(List<LogTable.Stored> log, RecentRows rows, StateRow state, boolean hasOrphans) {}
+  record Batch(List<LogTable.StoredRow> log, RecentRows rows, StateRow state, boolean hasOrphans) {}
 
-  record Written(Batch batch, long tookNanos) {}
+  record WrittenBatch(Batch batch, long tookNanos) {}
 
   private final SqliteConnection connection;
   private final ValueTable table;
   private Executor executor = Runnable::run;
   private Batch batch;
   // Null if the last try has found the disk full.
-  private FutureTask<Written> task;
+  private FutureTask<WrittenBatch> task;
 
   TableWriter(SqliteConnection connection, ValueTable table) {
     this.connection = connection;
@@ -63,7 +63,7 @@ final class TableWriter {
     task =
         new FutureTask<>(
             () -> {
-              Written written = commit(next);
+              WrittenBatch written = commit(next);
               afterwards.run();
               return written;
             });
@@ -75,7 +75,7 @@ final class TableWriter {
    *
    * @throws RuntimeException whatever has made the write fail, at this call and all later ones
    */
-  Optional<Written> poll() {
+  Optional<WrittenBatch> poll() {
     try {
       return task != null && task.isDone() ? Optional.of(result()) : Optional.empty();
     } catch (DiskFullException e) {
@@ -89,7 +89,7 @@ final class TableWriter {
    *
    * @throws DiskFullException the batch still waits
    */
-  Optional<Written> await() {
+  Optional<WrittenBatch> await() {
     if (batch == null) {
       return Optional.empty();
     }
@@ -101,9 +101,9 @@ final class TableWriter {
     return Optional.of(result());
   }
 
-  private Written result() {
+  private WrittenBatch result() {
     try {
-      Written written = task.get();
+      WrittenBatch written = task.get();
       batch = null;
       task = null;
       return written;
@@ -121,7 +121,7 @@ final class TableWriter {
     }
   }
 
-  private Written commit(Batch next) {
+  private WrittenBatch commit(Batch next) {
     long beganNanos = System.nanoTime();
     try {
       write(next);
@@ -132,7 +132,7 @@ final class TableWriter {
     }
     connection.checkpointIfDue();
     connection.emptyCache();
-    return new Written(next, System.nanoTime() - beganNanos);
+    return new WrittenBatch(next, System.nanoTime() - beganNanos);
   }
 
   /** Writes in the open transaction, on the caller's thread. */

@@ -16,7 +16,7 @@ final class ValueTable implements RowsOnDisk {
   private final OperationTable table;
   private final OperationTable reads;
   private final OpenWorkWriter openWork;
-  private final CallFilter calls = new CallFilter();
+  private final CallIdBloomFilter calls = new CallIdBloomFilter();
 
   /**
    * @param state the state that the table holds. If the lists of open work are not those of this

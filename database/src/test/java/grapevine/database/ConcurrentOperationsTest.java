@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Json;
-import grapevine.common.SealedNames;
+import grapevine.common.JsonSubtypeNames;
 import grapevine.database.GeneratedRecords.Side;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
@@ -82,7 +82,7 @@ class ConcurrentOperationsTest {
   void every_query_that_shows_operations_is_asked() {
     List<String> asked =
         Looks.all().stream().map(query -> query.getClass().getName()).distinct().toList();
-    List<String> all = SealedNames.records(Query.class).stream().map(Class::getName).toList();
+    List<String> all = JsonSubtypeNames.records(Query.class).stream().map(Class::getName).toList();
     assertThat(asked).containsExactlyInAnyOrderElementsOf(all);
   }
 

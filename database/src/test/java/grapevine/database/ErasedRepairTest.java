@@ -140,7 +140,7 @@ class ErasedRepairTest {
       mine.erase();
     }
 
-    try (Salvage salvage = Salvage.read(directory.resolve("mine"))) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(directory.resolve("mine"))) {
       assertThatThrownBy(() -> SnapshotInstall.install(salvage, snapshot))
           .isInstanceOf(SnapshotRefusedException.class);
     }
@@ -165,7 +165,7 @@ class ErasedRepairTest {
     }
     assertThat(Files.readString(snapshot, StandardCharsets.ISO_8859_1)).contains(MARK);
 
-    try (Salvage salvage = Salvage.read(directory.resolve("mine"))) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(directory.resolve("mine"))) {
       SnapshotInstall.install(salvage, snapshot);
     }
 
@@ -195,7 +195,7 @@ class ErasedRepairTest {
         mine.directory,
         "UPDATE operation SET row = %s WHERE call_high = %d"
             .formatted(damage, OperationTable.column(row.high())));
-    try (RowScrub scrub = mine.database.newScrub()) {
+    try (RowScrubber scrub = mine.database.newScrub()) {
       DamagedOperation damaged = Samples.damagedBy(scrub).get(0);
       return scrub.repair(damaged, peer.operation(row).orElseThrow(), peer::operation);
     }

@@ -36,7 +36,7 @@ class FactRepairTest {
     try (ReplicaDatabase mine = open("mine", ME);
         ReplicaDatabase peer = open("peer", OTHER);
         QueryReader peers = peer.newReader();
-        RowScrub scrub = mine.newScrub()) {
+        RowScrubber scrub = mine.newScrub()) {
       long digest = mine.value().digest();
       assertThat(peer.value().digest()).isEqualTo(digest);
       for (long id : factIds("mine")) {
@@ -73,7 +73,7 @@ class FactRepairTest {
         List.of(DAMAGE + ofStock, "UPDATE operation SET row = x'00' WHERE id = " + ofStock)) {
       Samples.change(directory.resolve("mine"), damage);
       try (ReplicaDatabase mine = open("mine", ME);
-          RowScrub scrub = mine.newScrub()) {
+          RowScrubber scrub = mine.newScrub()) {
         DamagedOperation damaged = Samples.damagedBy(scrub).get(0);
         for (String peer : List.of("newer", "older", "same")) {
           try (ReplicaDatabase database = open(peer, OTHER);
@@ -97,7 +97,7 @@ class FactRepairTest {
     fill("mine", ME, 6);
     fill("peer", OTHER, 6);
     try (ReplicaDatabase mine = open("mine", ME);
-        RowScrub scrub = mine.newScrub();
+        RowScrubber scrub = mine.newScrub();
         ReplicaDatabase peer = open("peer", OTHER);
         QueryReader reader = peer.newReader()) {
       Samples.change(

@@ -3,7 +3,7 @@ package grapevine.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.codec.MalformedMessageException;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.common.fuzz.ProtocolValues;
@@ -38,7 +38,7 @@ class GeneratedRowsTest {
             4,
             () ->
                 some.natural() % 2 == 0
-                    ? new LogBatch.Full(some.record())
+                    ? new LogBatch.FullRecord(some.record())
                     : new LogBatch.Stub(some.dot(), some.dot())),
         some.several(3, some::record),
         some.several(5, some::dot));
@@ -65,7 +65,7 @@ class GeneratedRowsTest {
     Fuzz.texts(ROUNDS, GeneratedRowsTest::operation)
         .drive(
             json -> Json.read(json, Operation.class),
-            JsonRefused.class,
+            InvalidJsonException.class,
             (json, operation) ->
                 assertThat(Json.read(Json.bytes(operation), Operation.class)).isEqualTo(operation));
   }

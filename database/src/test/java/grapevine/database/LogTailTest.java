@@ -81,7 +81,7 @@ class LogTailTest {
       Files.writeString(tail, Files.readString(tail, ISO_8859_1).replace(id(4), id(9)), ISO_8859_1);
 
       assertThatThrownBy(() -> Samples.open(killed)).isInstanceOf(DamagedRecordException.class);
-      try (Salvage salvage = Salvage.read(killed)) {
+      try (SalvagedDatabase salvage = SalvagedDatabase.read(killed)) {
         assertThat(salvage.records().get(ME)).containsOnlyKeys(1L, 2L, 3L, 5L);
         assertThat(salvage.hiddenOwn()).isEqualTo(4);
       }
@@ -93,7 +93,7 @@ class LogTailTest {
     try (TailedDatabase tailed = open()) {
       tailed.place(3);
 
-      assertThat(Salvage.ownRecordsAbove(killed(tailed), 1))
+      assertThat(SalvagedDatabase.ownRecordsAbove(killed(tailed), 1))
           .containsExactly(tailed.order(2), tailed.order(3));
     }
   }
@@ -107,7 +107,7 @@ class LogTailTest {
       tailed.place(4);
       Path killed = killed(tailed);
 
-      try (Salvage salvage = Salvage.read(killed)) {
+      try (SalvagedDatabase salvage = SalvagedDatabase.read(killed)) {
         SnapshotInstall.install(salvage, snapshot);
       }
 

@@ -156,13 +156,13 @@ class MembersOnDiskTest {
   @Test
   void a_retired_member_has_its_own_records_to_submit_again() {
     mine(1, 5);
-    assertThat(Salvage.ownRecordsAbove(data(), 0)).containsExactlyElementsOf(own(1, 5));
-    assertThat(Salvage.ownRecordsAbove(data(), 3)).containsExactlyElementsOf(own(4, 5));
-    assertThat(Salvage.ownRecordsAbove(data(), 5)).isEmpty();
-    assertThat(Salvage.ownRecordsAbove(data(), 9)).isEmpty();
+    assertThat(SalvagedDatabase.ownRecordsAbove(data(), 0)).containsExactlyElementsOf(own(1, 5));
+    assertThat(SalvagedDatabase.ownRecordsAbove(data(), 3)).containsExactlyElementsOf(own(4, 5));
+    assertThat(SalvagedDatabase.ownRecordsAbove(data(), 5)).isEmpty();
+    assertThat(SalvagedDatabase.ownRecordsAbove(data(), 9)).isEmpty();
     Samples.change(data(), "UPDATE log SET body = x'00' WHERE id = 2");
-    assertThat(Salvage.ownRecordsAbove(data(), 2)).containsExactlyElementsOf(own(3, 5));
-    assertThatThrownBy(() -> Salvage.ownRecordsAbove(data(), 1))
+    assertThat(SalvagedDatabase.ownRecordsAbove(data(), 2)).containsExactlyElementsOf(own(3, 5));
+    assertThatThrownBy(() -> SalvagedDatabase.ownRecordsAbove(data(), 1))
         .isInstanceOf(BeyondRepairException.class);
   }
 
@@ -170,14 +170,14 @@ class MembersOnDiskTest {
   @Test
   void a_cluster_made_of_a_backup_keeps_the_facts_and_begins_without_members() throws Exception {
     Path backup = snapshot(2, joining(NEW, Member.State.JOINING));
-    NewCluster cluster = NewCluster.prepare(backup, directory.resolve("prepared.db"));
+    ClusterRestore cluster = ClusterRestore.prepare(backup, directory.resolve("prepared.db"));
     Path data = directory.resolve("planted");
     cluster.plant(data, NEW);
     try (ReplicaDatabase database = ReplicaDatabase.open(data, NEW.name(), () -> 99);
         ReplicaDatabase peer = peer()) {
       DurableState state = database.recover();
       assertThat(state.members()).isEmpty();
-      assertThat(state.replica().value().forced()).isEqualTo(NewCluster.FORCED_STEP);
+      assertThat(state.replica().value().forced()).isEqualTo(ClusterRestore.FORCED_STEP);
       assertThat(state.replica().forcedIndex()).isZero();
       assertThat(database.value().digest()).isEqualTo(peer.value().digest());
       assertThat(database.value().decision(Samples.callId("name1"))).isPresent();
@@ -253,7 +253,7 @@ class MembersOnDiskTest {
   }
 
   private void install(Path snapshot) {
-    try (Salvage salvage = Salvage.read(data())) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(data())) {
       SnapshotInstall.install(salvage, snapshot);
     }
   }

@@ -31,7 +31,7 @@ class OfflineErasuresTest {
 
   @TempDir private Path folder;
   private int files;
-  private NewCluster restored;
+  private ClusterRestore restored;
 
   @Test
   void r30_no_byte_of_the_erased_comes_back_and_every_machine_gets_the_same_state()
@@ -49,7 +49,7 @@ class OfflineErasuresTest {
     restore(backup, OF_ACCOUNT).close();
     long elsewhere = restored.digest();
     try (ErasingDatabase next = restore(backup, OF_ACCOUNT)) {
-      assertThat(restored.repeated()).isEqualTo(new NewCluster.Repeated(1, 250));
+      assertThat(restored.repeated()).isEqualTo(new ClusterRestore.RepeatedErasures(1, 250));
       assertThat(erasure(next).completedAtMillis()).as("the list does not say when").isEmpty();
       assertThat(next.database.value().digest()).isEqualTo(elsewhere).isNotEqualTo(unerased);
       assertThat(next.filesWith(MARK)).isEmpty();
@@ -145,7 +145,7 @@ class OfflineErasuresTest {
       backup = backUp(old);
     }
     try (ErasingDatabase next = restore(backup, listOf(Scope.before(1_005)))) {
-      assertThat(restored.repeated()).isEqualTo(new NewCluster.Repeated(1, 1));
+      assertThat(restored.repeated()).isEqualTo(new ClusterRestore.RepeatedErasures(1, 1));
       assertThat(next.filesWith(MARK)).isEmpty();
       assertThat(next.filesWith(KEPT_MARK)).isNotEmpty();
     }
@@ -183,7 +183,7 @@ class OfflineErasuresTest {
   /** The prepared file lies in the directory too, so that a search covers it. */
   private ErasingDatabase restore(Path backup, ErasureList list) throws IOException {
     Path directory = Files.createDirectory(newPath());
-    restored = NewCluster.prepare(backup, directory.resolve("prepared.db"), list);
+    restored = ClusterRestore.prepare(backup, directory.resolve("prepared.db"), list);
     restored.plant(directory, Samples.ME);
     return new ErasingDatabase(directory, Samples.ME, RECENT_MAX);
   }

@@ -161,7 +161,7 @@ class OpenWorkTest {
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
 
-    try (RowScrub scrub = rows.database().newScrub()) {
+    try (RowScrubber scrub = rows.database().newScrub()) {
       DamagedOperation damaged = scrub.next(10).operations().get(0);
       rows.database().repair(Samples.repair(scrub, damaged, intact).orElseThrow());
     }
@@ -215,7 +215,7 @@ class OpenWorkTest {
     rows.reopen();
     assertThat(times(Subjects.ofWantedActions())).isEmpty();
 
-    try (RowScrub scrub = rows.database().newScrub()) {
+    try (RowScrubber scrub = rows.database().newScrub()) {
       DamagedOperation damaged = scrub.next(10).operations().get(0);
       rows.database().repair(Samples.repair(scrub, damaged, intact).orElseThrow());
     }
@@ -239,7 +239,7 @@ class OpenWorkTest {
   }
 
   private void scrubAndCommit() {
-    try (RowScrub scrub = rows.database().newScrub()) {
+    try (RowScrubber scrub = rows.database().newScrub()) {
       scrub.next(10);
     }
     rows.commit();

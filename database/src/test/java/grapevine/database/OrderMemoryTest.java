@@ -170,8 +170,8 @@ class OrderMemoryTest {
     ask(Viewer.guest(CUSTOMER));
     assertThat(ask(Viewer.guest(CUSTOMER)).toString()).doesNotContain("ACCEPTED");
 
-    try (RowScrub scrub = rows.database().newScrub()) {
-      RowScrubTest.damagedBy(scrub)
+    try (RowScrubber scrub = rows.database().newScrub()) {
+      RowScrubberTest.damagedBy(scrub)
           .forEach(row -> rows.database().repair(row.repair().orElseThrow()));
     }
     rows.commit();

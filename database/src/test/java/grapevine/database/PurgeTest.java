@@ -146,7 +146,7 @@ class PurgeTest {
     try (SqliteConnection earlier = SqliteConnection.openCopy(backup)) {
       leaveFreePages(earlier);
     }
-    NewCluster.prepare(backup, directory.resolve("prepared.db")).plant(data(), ME);
+    ClusterRestore.prepare(backup, directory.resolve("prepared.db")).plant(data(), ME);
     try (ErasingDatabase mine = open()) {
       mine.erase();
 
@@ -462,7 +462,7 @@ class PurgeTest {
   @Test
   void a_repair_waits_for_the_step_of_a_purge_and_commits_do_not() {
     try (ErasingDatabase mine = erased();
-        RowScrub scrub = mine.database.newScrub()) {
+        RowScrubber scrub = mine.database.newScrub()) {
       Samples.change(data(), "UPDATE operation SET at_millis = 99 WHERE id = 1");
       OperationRepair repair = Samples.damagedBy(scrub).get(0).repair().orElseThrow();
       CompletableFuture<Void> purge = beginPurge(mine);
@@ -521,7 +521,7 @@ class PurgeTest {
     try (SqliteConnection connection =
         SqliteConnection.openWriter(data().resolve(DatabaseFile.NAME))) {
       StateRow was = StateRow.read(connection);
-      long later = was.sequence() + 2 * FactRequestHashes.ROWS_AT_ONCE;
+      long later = was.sequence() + 2 * LegacyRequestHashes.ROWS_AT_ONCE;
       new StateRow(was.timestamps(), was.digest(), later, was.logFirst(), was.logWritten())
           .write(connection);
       connection.commit();

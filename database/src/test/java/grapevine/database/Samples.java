@@ -170,7 +170,7 @@ final class Samples {
 
   /** With the copy of a peer that answers no further question. */
   static Optional<OperationRepair> repair(
-      RowScrub scrub, DamagedOperation damaged, LogRecord told) {
+      RowScrubber scrub, DamagedOperation damaged, LogRecord told) {
     try {
       return scrub.repair(damaged, told, callId -> Optional.empty());
     } catch (InterruptedException e) {
@@ -179,9 +179,9 @@ final class Samples {
   }
 
   /** The damaged operations of one round. */
-  static List<DamagedOperation> damagedBy(RowScrub scrub) {
+  static List<DamagedOperation> damagedBy(RowScrubber scrub) {
     List<DamagedOperation> damaged = new ArrayList<>();
-    RowScrub.Findings findings;
+    RowScrubber.Findings findings;
     do {
       findings = scrub.next(7);
       damaged.addAll(findings.operations());

@@ -63,7 +63,7 @@ class SnapshotInstallTest {
   void rows_below_an_own_record_may_be_lost_if_the_peer_has_them() throws Exception {
     mine(3);
     Samples.change(data(), "UPDATE log SET body = x'00' WHERE id = 2");
-    try (Salvage salvage = Salvage.read(data())) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(data())) {
       assertThat(salvage.hiddenOwn()).isEqualTo(2);
       Path tooOld = snapshotOfPeer(1, 4);
       assertThatThrownBy(() -> SnapshotInstall.install(salvage, tooOld))
@@ -90,7 +90,7 @@ class SnapshotInstallTest {
       if (damage.equals("DELETE FROM log")) {
         Samples.change(data(), "UPDATE state SET lamport = 99");
       }
-      assertThatThrownBy(() -> Salvage.read(data()))
+      assertThatThrownBy(() -> SalvagedDatabase.read(data()))
           .as(damage)
           .isInstanceOf(BeyondRepairException.class);
       Files.write(data().resolve("replica.db"), whole);
@@ -102,7 +102,7 @@ class SnapshotInstallTest {
   void a_peer_that_has_more_of_my_records_shows_that_this_is_another_disk() throws Exception {
     mine(1);
     Path snapshot = snapshotOfPeer(2, 1);
-    try (Salvage salvage = Salvage.read(data())) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(data())) {
       assertThatThrownBy(() -> SnapshotInstall.install(salvage, snapshot))
           .isInstanceOfSatisfying(
               SnapshotRefusedException.class, e -> assertThat(e.isWrongDisk()).isTrue());
@@ -121,7 +121,7 @@ class SnapshotInstallTest {
       database.commit();
     }
     Path snapshot = snapshotOfPeer(0, 4);
-    try (Salvage salvage = Salvage.read(data())) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(data())) {
       assertThatThrownBy(() -> SnapshotInstall.install(salvage, snapshot))
           .isInstanceOfSatisfying(
               SnapshotRefusedException.class, e -> assertThat(e.isWrongDisk()).isFalse());
@@ -140,7 +140,7 @@ class SnapshotInstallTest {
       assertThat(database.recover().replica().value().get(OTHER)).isEqualTo(4);
     }
     Files.move(current, data().resolve("replica.db.new"));
-    Salvage.read(data()).close();
+    SalvagedDatabase.read(data()).close();
     assertThat(current).exists();
   }
 
@@ -253,7 +253,7 @@ class SnapshotInstallTest {
   }
 
   private void install(Path snapshot) {
-    try (Salvage salvage = Salvage.read(data())) {
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(data())) {
       SnapshotInstall.install(salvage, snapshot);
     }
   }

@@ -1,6 +1,6 @@
 package grapevine.frontend;
 
-import grapevine.common.CheckedCommand;
+import grapevine.common.ServerCommand;
 import grapevine.common.HostPort;
 import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
@@ -41,7 +41,7 @@ import picocli.CommandLine.ParameterException;
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class,
     sortOptions = false)
-public final class FrontEndMain extends CheckedCommand {
+public final class FrontEndMain extends ServerCommand {
   private static final Logger LOG = LoggerFactory.getLogger(FrontEndMain.class);
   private static final String NAME_SHAPE = "[A-Za-z0-9_-]{1," + MemberId.NAME_LENGTH_MAX + "}";
   private static final long STOP_SECONDS_MAX = 5;

@@ -2,7 +2,7 @@ package grapevine.frontend;
 
 import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.common.security.TokenSigner;
 import grapevine.common.time.Scheduler;
 import grapevine.common.tls.VapidKey;
@@ -84,7 +84,7 @@ final class PublicApi {
     LongSupplier nowMillis = loop.clock()::millis;
     SessionSigner signer = new SessionSigner(key);
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
-    GuestSigner guests = new GuestSigner(key);
+    GuestIdSigner guests = new GuestIdSigner(key);
     Authenticator authenticator = new Authenticator(guests, signer, nowMillis);
     CallHandler calls =
         new CallHandler(

@@ -2,7 +2,7 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.common.security.TokenSigner;
 import grapevine.frontend.contract.Sample;
 import grapevine.frontend.fake.Basket;
@@ -81,7 +81,7 @@ final class Scene {
           Map.entry(WAITING_COURIER, Role.COURIER),
           Map.entry(WITHDRAWN_COURIER, Role.COURIER));
 
-  private static final GuestSigner GUESTS = new GuestSigner(RunningFrontEnd.KEY);
+  private static final GuestIdSigner GUESTS = new GuestIdSigner(RunningFrontEnd.KEY);
   private static final SessionSigner SESSIONS = new SessionSigner(RunningFrontEnd.KEY);
 
   private final RunningFrontEnd frontEnd;

@@ -1,7 +1,7 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import grapevine.common.DeclaredIn;
+import grapevine.common.PermittedSubtypes;
 import grapevine.ordering.places.ProviderFact;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
  * cluster; clients get the wrapped body, which has API v1's shape.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "a")
-@DeclaredIn(Query.class)
+@PermittedSubtypes(Query.class)
 public interface Answer {
 
   /** {@code code} is one of API v1's, such as RESTAURANT_UNKNOWN. */

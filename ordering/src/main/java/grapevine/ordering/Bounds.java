@@ -1,6 +1,6 @@
 package grapevine.ordering;
 
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.text.TypedText;
 import java.time.DateTimeException;
@@ -173,7 +173,7 @@ public final class Bounds {
    *     it is has been added already
    */
   private static IllegalArgumentException refusal(String field, String wrong) {
-    return new FieldRefused(field.substring(field.lastIndexOf('.') + 1), field + " " + wrong);
+    return new InvalidFieldException(field.substring(field.lastIndexOf('.') + 1), field + " " + wrong);
   }
 
   public static void present(String field, Object value) {

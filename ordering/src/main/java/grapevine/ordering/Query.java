@@ -1,7 +1,7 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import grapevine.common.DeclaredIn;
+import grapevine.common.PermittedSubtypes;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.GetContacts;
@@ -31,7 +31,7 @@ import grapevine.ordering.webhooks.WebhookQuery;
  *     {@link Answer.Invalid}
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "ask")
-@DeclaredIn({
+@PermittedSubtypes({
   AccountQuery.class,
   PlaceQuery.class,
   RestaurantQuery.class,

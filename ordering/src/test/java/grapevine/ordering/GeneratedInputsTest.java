@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.common.security.ClusterKey;
 import grapevine.ordering.accounts.Role;
@@ -167,7 +167,7 @@ class GeneratedInputsTest {
     Fuzz.texts(ROUNDS, random -> valid)
         .drive(
             json -> Json.read(json, type),
-            JsonRefused.class,
+            InvalidJsonException.class,
             (json, value) -> assertThat(Json.read(Json.bytes(value), type)).isEqualTo(value));
   }
 }

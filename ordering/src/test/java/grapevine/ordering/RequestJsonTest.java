@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import java.nio.charset.StandardCharsets;
@@ -34,14 +34,14 @@ class RequestJsonTest {
     byte[] foreign = BASKET.replace("voucher", "surprise").getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> Json.readOwn(foreign, QuoteRequest.class))
         .isInstanceOfSatisfying(
-            JsonRefused.class, refused -> assertThat(refused.code()).isEqualTo("UNKNOWN_FIELD"));
+            InvalidJsonException.class, refused -> assertThat(refused.code()).isEqualTo("UNKNOWN_FIELD"));
   }
 
   @Test
   void a_logged_refusal_shows_no_value() {
     for (String wrong : List.of("\"Zebedee\"", "Zebedee")) {
       assertThatThrownBy(() -> Json.read(BASKET.replace("\"DELIVERY\"", wrong), QuoteRequest.class))
-          .isInstanceOf(JsonRefused.class)
+          .isInstanceOf(InvalidJsonException.class)
           .hasNoCause()
           .hasMessageNotContaining("Zebedee");
     }
@@ -76,8 +76,8 @@ class RequestJsonTest {
       })
   void input_of_another_shape_is_refused_with_a_code_and_a_place(
       String json, String code, String pointer) {
-    JsonRefused refused =
-        catchThrowableOfType(JsonRefused.class, () -> Json.read(json, QuoteRequest.class));
+    InvalidJsonException refused =
+        catchThrowableOfType(InvalidJsonException.class, () -> Json.read(json, QuoteRequest.class));
     assertThat(refused.code()).isEqualTo(code);
     assertThat(refused.pointer()).isEqualTo(pointer.equals("''") ? "" : pointer);
     assertThat(refused.getMessage()).isNotBlank();

@@ -2,7 +2,7 @@ package grapevine.protocol;
 
 import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndEffect.Refusal;
-import grapevine.protocol.ReplicaChoice.Silence;
+import grapevine.protocol.ReplicaSelector.Suspicion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class FrontEnd {
   private final FrontEndSettings settings;
-  private final ReplicaChoice choice;
+  private final ReplicaSelector choice;
   private final RetryBudget budget;
   // By arrival, so that ticks look at the oldest call first.
   private final Map<Long, PendingCall> calls = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ public final class FrontEnd {
 
   public FrontEnd(FrontEndSettings settings) {
     this.settings = settings;
-    this.choice = new ReplicaChoice(settings);
+    this.choice = new ReplicaSelector(settings);
     this.budget = new RetryBudget(settings.retryReserve());
   }
 
@@ -210,15 +210,15 @@ public final class FrontEnd {
   // A suspected replica manager may only be overloaded. Asking another adds load, so that needs
   // budget.
   private boolean mustReplaceSilent(PendingCall call) {
-    return needsAnother(call, Silence.LONG)
-        || (needsAnother(call, Silence.SUSPECT) && hasMore(call) && budget.spend());
+    return needsAnother(call, Suspicion.LONG)
+        || (needsAnother(call, Suspicion.SUSPECT) && hasMore(call) && budget.spend());
   }
 
   /**
    * Whether the call cannot end without asking another replica manager, because too many of those
    * asked are at least this silent.
    */
-  private boolean needsAnother(PendingCall call, Silence silenceToReplace) {
+  private boolean needsAnother(PendingCall call, Suspicion silenceToReplace) {
     long hopeful =
         call.asked().stream()
             .filter(call::isWaitingFor)
@@ -248,8 +248,8 @@ public final class FrontEnd {
     boolean hasMore = hasTime || hasMore(call);
     boolean mayAskMore =
         hasMore && !call.dependsOnLostRecords() && (call.doneCount() > 0 || !budget.isEmpty());
-    PendingCall.Limits limits =
-        new PendingCall.Limits(
+    PendingCall.EndConditions limits =
+        new PendingCall.EndConditions(
             settings.fanOut(),
             !mayAskMore && !call.isWaiting(),
             !hasMore && waited >= settings.acceptFewerAfterTicks(),

@@ -30,7 +30,7 @@ abstract sealed class PendingCall {
    * @param acceptsFewer nobody is left to ask, and those asked have had enough time
    * @param isLate the deadline has passed
    */
-  record Limits(int fanOut, boolean isExhausted, boolean acceptsFewer, boolean isLate) {}
+  record EndConditions(int fanOut, boolean isExhausted, boolean acceptsFewer, boolean isLate) {}
 
   private final long number;
   private final long startTick;
@@ -56,7 +56,7 @@ abstract sealed class PendingCall {
 
   abstract void done(ReplicaReply reply);
 
-  abstract Optional<Completion> conclusion(Limits limits, VectorTimestamp seen, long tick);
+  abstract Optional<Completion> conclusion(EndConditions limits, VectorTimestamp seen, long tick);
 
   long number() {
     return number;
@@ -220,7 +220,7 @@ abstract sealed class PendingCall {
     }
 
     @Override
-    Optional<Completion> conclusion(Limits limits, VectorTimestamp seen, long tick) {
+    Optional<Completion> conclusion(EndConditions limits, VectorTimestamp seen, long tick) {
       if (answer != null) {
         Token carried = given.orElse(Token.EMPTY);
         Token token = carried.afterQuery(carried, answer.valueTimestamp(), answer.lamport());
@@ -270,7 +270,7 @@ abstract sealed class PendingCall {
     }
 
     @Override
-    Optional<Completion> conclusion(Limits limits, VectorTimestamp seen, long tick) {
+    Optional<Completion> conclusion(EndConditions limits, VectorTimestamp seen, long tick) {
       if (refusal() == Refusal.CONFLICT) {
         return Optional.of(refused(Refusal.CONFLICT, seen, tick));
       }
@@ -324,7 +324,7 @@ abstract sealed class PendingCall {
     }
 
     @Override
-    Optional<Completion> conclusion(Limits limits, VectorTimestamp seen, long tick) {
+    Optional<Completion> conclusion(EndConditions limits, VectorTimestamp seen, long tick) {
       if (decided != null) {
         Token token = token().afterQuery(token(), decided.valueTimestamp(), decided.lamport());
         return Optional.of(

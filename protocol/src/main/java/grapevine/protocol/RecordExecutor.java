@@ -17,7 +17,7 @@ import java.util.Optional;
 final class RecordExecutor {
   private final MemberId me;
   private final UpdateLog log;
-  private final Visibility visibility;
+  private final RecordVisibility visibility;
   private final Members members;
   private final Value value;
   private final ExecutedOperations executed;
@@ -31,7 +31,7 @@ final class RecordExecutor {
   RecordExecutor(
       DurableState recovered,
       UpdateLog log,
-      Visibility visibility,
+      RecordVisibility visibility,
       Members members,
       Value value,
       ExecutedOperations executed) {

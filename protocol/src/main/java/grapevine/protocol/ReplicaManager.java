@@ -22,13 +22,13 @@ public final class ReplicaManager {
   private final MemberId me;
   private final UpdateLog log;
   private final TimestampTable table;
-  private final Visibility visibility;
+  private final RecordVisibility visibility;
   private final RecordExecutor recordExecutor;
   private final GossipExchange exchange;
   private final ExecutedOperations executed;
   private final HoldBackQueue held;
   private final Members members;
-  private final ForcedUpdates forced;
+  private final PendingForcedUpdates forced;
   private final Reconfiguration reconfiguration;
 
   private long tick;
@@ -51,10 +51,10 @@ public final class ReplicaManager {
     this.log = new UpdateLog(timestamps.floor(), recovered.log());
     this.members = new Members(settings, recovered);
     this.table = new TimestampTable(me, settings.tolerated());
-    this.visibility = new Visibility(settings, me, table, timestamps, log.last(me));
+    this.visibility = new RecordVisibility(settings, me, table, timestamps, log.last(me));
     this.recordExecutor = new RecordExecutor(recovered, log, visibility, members, value, executed);
     this.exchange = new GossipExchange(settings, recovered, log, recordExecutor, table, members);
-    this.forced = new ForcedUpdates(settings, recordExecutor, table, members, value, executed);
+    this.forced = new PendingForcedUpdates(settings, recordExecutor, table, members, value, executed);
     this.reconfiguration = new Reconfiguration(settings, me, members, table, recordExecutor);
     this.executed = executed;
     this.held = new HoldBackQueue(settings.heldMax());

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * and both must be kept (R10).
  */
 final class UpdateLog {
-  private final TreeMap<MemberId, Run> runs = new TreeMap<>();
+  private final TreeMap<MemberId, OriginRecords> runs = new TreeMap<>();
   // Only looked up by key, so its iteration order has no effect.
   private final Map<CallId, List<LogRecord>> byCallId = new LinkedHashMap<>();
   private VectorTimestamp floor;
@@ -25,7 +25,7 @@ final class UpdateLog {
   UpdateLog(VectorTimestamp floor, List<LogRecord> records) {
     this.floor = floor;
     this.replicaTimestamp = floor;
-    floor.asMap().forEach((origin, n) -> runs.put(origin, new Run(n)));
+    floor.asMap().forEach((origin, n) -> runs.put(origin, new OriginRecords(n)));
     records.forEach(this::append);
   }
 
@@ -56,7 +56,7 @@ final class UpdateLog {
 
   /** The record, or null if it was discarded or has not arrived yet. */
   LogRecord find(MemberId origin, long n) {
-    Run run = runs.get(origin);
+    OriginRecords run = runs.get(origin);
     return run == null ? null : run.find(n);
   }
 
@@ -74,7 +74,7 @@ final class UpdateLog {
       throw new IllegalStateException(
           record.dot() + " is not the next record after " + replicaTimestamp);
     }
-    runs.computeIfAbsent(record.origin(), origin -> new Run(0)).records.add(record);
+    runs.computeIfAbsent(record.origin(), origin -> new OriginRecords(0)).records.add(record);
     byCallId.computeIfAbsent(record.callId(), callId -> new ArrayList<>(2)).add(record);
     replicaTimestamp = replicaTimestamp.with(record.origin(), record.dot().n());
     size++;
@@ -83,7 +83,7 @@ final class UpdateLog {
 
   void discard(VectorTimestamp newFloor) {
     for (int i = 0; i < newFloor.size(); i++) {
-      Run run = runs.get(newFloor.member(i));
+      OriginRecords run = runs.get(newFloor.member(i));
       if (run != null) {
         run.discard(newFloor.count(i));
       }
@@ -107,7 +107,7 @@ final class UpdateLog {
   /** The same for the records of one origin. */
   List<LogRecord> above(VectorTimestamp known, MemberId origin, int recordsMax, int bytesMax) {
     Batch batch = new Batch(recordsMax, bytesMax);
-    Run run = runs.get(origin);
+    OriginRecords run = runs.get(origin);
     if (run != null) {
       run.copyAbove(known.get(origin), batch);
     }
@@ -122,8 +122,8 @@ final class UpdateLog {
   /** How many records {@link #allAbove} would return without bounds. */
   long countAbove(VectorTimestamp known) {
     long count = 0;
-    for (Map.Entry<MemberId, Run> entry : runs.entrySet()) {
-      Run run = entry.getValue();
+    for (Map.Entry<MemberId, OriginRecords> entry : runs.entrySet()) {
+      OriginRecords run = entry.getValue();
       count += Math.max(0, last(entry.getKey()) - Math.max(known.get(entry.getKey()), run.first));
     }
     return count;
@@ -140,11 +140,11 @@ final class UpdateLog {
   }
 
   /** One origin's records {@code first + 1 .. first + records.size()}. */
-  private final class Run {
+  private final class OriginRecords {
     private long first;
     private final ArrayList<LogRecord> records = new ArrayList<>();
 
-    Run(long first) {
+    OriginRecords(long first) {
       this.first = first;
     }
 

@@ -1,20 +1,20 @@
 package grapevine.replica;
 
-import grapevine.common.CheckedCommand;
+import grapevine.common.ServerCommand;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.ProviderOptions;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.provider.Coordinates;
-import grapevine.replica.provider.FoundArea;
-import grapevine.replica.provider.FoundRestaurant;
-import grapevine.replica.provider.HygieneArea;
+import grapevine.replica.provider.AreaRestaurants;
+import grapevine.replica.provider.OsmRestaurant;
+import grapevine.replica.provider.AreaHygieneRatings;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderId;
 import grapevine.replica.provider.ProviderResult;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
-import grapevine.replica.provider.ProviderResult.NotThere;
+import grapevine.replica.provider.ProviderResult.NotFound;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
 import grapevine.replica.provider.RatedRestaurant;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
     footer = "  grapevine replica providers DH13LE --providers live --contact you@example.org",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"1:one of them did not answer, or not usably", "2:wrong arguments"})
-final class ProvidersMain extends CheckedCommand {
+final class ProvidersMain extends ServerCommand {
 
   @Parameters(paramLabel = "POSTCODE", description = "as DH13LE")
   private String postcode;
@@ -78,13 +78,13 @@ final class ProvidersMain extends CheckedCommand {
         ProviderId.POSTCODES_IO,
         resolved instanceof Found<ResolvedPostcode> at ? line(at.value()) : resolved);
     if (!(resolved instanceof Found<ResolvedPostcode> found) || found.value().place() == null) {
-      return resolved instanceof NotThere;
+      return resolved instanceof NotFound;
     }
     Tile tile = found.value().place().tile();
-    ProviderResult<FoundArea> area = providers.map().restaurants(tile);
-    ProviderResult<HygieneArea> ratings = providers.hygiene().near(tile);
+    ProviderResult<AreaRestaurants> area = providers.map().restaurants(tile);
+    ProviderResult<AreaHygieneRatings> ratings = providers.hygiene().near(tile);
     print(ProviderId.FSA, ratings instanceof Found ? "ratings found" : ratings);
-    if (area instanceof Found<FoundArea> map && ratings instanceof Found<HygieneArea> hygiene) {
+    if (area instanceof Found<AreaRestaurants> map && ratings instanceof Found<AreaHygieneRatings> hygiene) {
       List<RatedRestaurant> joined =
           RatedRestaurant.join(map.value().restaurants(), hygiene.value().inspections());
       joined.forEach(restaurant -> print(ProviderId.OVERPASS, line(restaurant)));
@@ -95,7 +95,7 @@ final class ProvidersMain extends CheckedCommand {
   }
 
   private static String line(RatedRestaurant rated) {
-    FoundRestaurant found = rated.restaurant();
+    OsmRestaurant found = rated.restaurant();
     return found.name()
         + (found.cuisines().isEmpty() ? "" : ", " + String.join(", ", found.cuisines()))
         + (rated.rating() == null ? "" : ", hygiene " + rated.rating().value())

@@ -2,7 +2,7 @@ package grapevine.replica;
 
 import grapevine.common.HostPort;
 import grapevine.common.link.LinkCodec;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
@@ -19,13 +19,13 @@ import grapevine.replica.link.AddressBook;
 import grapevine.replica.link.LinkConnector;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.outbox.LivePerformers;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.Problem;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
-import grapevine.replica.start.Joining;
-import grapevine.replica.start.Recovery;
+import grapevine.replica.start.ClusterJoin;
+import grapevine.replica.start.DatabaseRecovery;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -74,9 +74,9 @@ public final class Replica implements AutoCloseable {
   private final long startedNanos;
   private Optional<PaymentProvider> payments = Optional.empty();
   private MailSender mail = MailSender.NONE;
-  private GuardedClient outside = GuardedClient.ofSystem();
+  private SsrfSafeHttpClient outside = SsrfSafeHttpClient.ofSystem();
   private volatile ReplicaDatabase database;
-  private volatile ReplicaParts parts;
+  private volatile ReplicaWiring parts;
 
   private Replica(
       ReplicaConfiguration configuration,
@@ -94,7 +94,7 @@ public final class Replica implements AutoCloseable {
         new ClusterTls(
             configuration.clusterKey(),
             ProcessIdentity.replicaManager(configuration.name()),
-            new ClusterLevel(configuration.levelMax(), this::executedLevel));
+            new ClusterFeatureLevel(configuration.levelMax(), this::executedLevel));
     QueuedThreadPool threads = new QueuedThreadPool(HTTP_THREADS_MAX, 4);
     threads.setName(configuration.name() + "-http");
     server = new Server(threads);
@@ -187,7 +187,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Replaces the client that sends webhooks. Call this before {@link #start}. */
-  public void callThrough(GuardedClient client) {
+  public void callThrough(SsrfSafeHttpClient client) {
     outside = client;
   }
 
@@ -212,8 +212,8 @@ public final class Replica implements AutoCloseable {
     opened.push(recovered); // waits for the last write of the tables
     recovered.writeTablesOn(scheduler.executor("tables"));
     opened.push(outside);
-    ReplicaParts made =
-        new ReplicaParts(
+    ReplicaWiring made =
+        new ReplicaWiring(
             configuration,
             tls,
             advertised(),
@@ -262,9 +262,9 @@ public final class Replica implements AutoCloseable {
     LongSupplier newIncarnation = () -> 1 + (random.nextLong() >>> 2);
     TreeMap<String, HostPort> peers = new TreeMap<>(new AddressBook(configuration.data()).read());
     peers.putAll(peerTargets);
-    Joining joining =
-        new Joining(configuration, advertised(), tls, peers, newIncarnation, Joining.PATIENCE);
-    return new Recovery(configuration, tls, peers, newIncarnation, Recovery.PATIENCE)
+    ClusterJoin joining =
+        new ClusterJoin(configuration, advertised(), tls, peers, newIncarnation, ClusterJoin.PATIENCE);
+    return new DatabaseRecovery(configuration, tls, peers, newIncarnation, DatabaseRecovery.PATIENCE)
         .openAfter(joining);
   }
 
@@ -276,7 +276,7 @@ public final class Replica implements AutoCloseable {
         .orElseGet(() -> new HostPort(configuration.listen().host(), port()));
   }
 
-  private void serve(ReplicaParts made) {
+  private void serve(ReplicaWiring made) {
     ServerWebSocketContainer container = ServerWebSocketContainer.ensure(server);
     container.setMaxBinaryMessageSize(LinkCodec.FRAME_BYTES_MAX);
     container.setMaxFrameSize(LinkCodec.FRAME_BYTES_MAX);
@@ -299,13 +299,13 @@ public final class Replica implements AutoCloseable {
    * does not block it.
    */
   private void fail(ReplicaFailure failed) {
-    ReplicaParts running = parts;
+    ReplicaWiring running = parts;
     if (failed.exitCode() != ExitCode.RETIRED) {
       running.silence();
-      Recovery.want(configuration.data(), failed);
+      DatabaseRecovery.want(configuration.data(), failed);
       failure.complete(failed);
     } else if (isRetiring.compareAndSet(false, true)) {
-      Joining.retired(configuration.data(), running.me());
+      ClusterJoin.retired(configuration.data(), running.me());
       scheduler
           .executor("farewell")
           .execute(() -> failure.complete(running.letGo() ? left() : failed));

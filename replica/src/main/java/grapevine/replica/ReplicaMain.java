@@ -1,13 +1,13 @@
 package grapevine.replica;
 
-import grapevine.common.CheckedCommand;
+import grapevine.common.ServerCommand;
 import grapevine.common.HostPort;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.database.DiskRoom;
+import grapevine.database.DiskFullCheck;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.replica.link.PeerTargets;
+import grapevine.replica.link.PeerAddresses;
 import grapevine.replica.mail.MailOptions;
 import grapevine.replica.mail.MailServer;
 import grapevine.replica.mail.SmtpSender;
@@ -16,7 +16,7 @@ import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.provider.ProviderSettings;
-import grapevine.stripe.StripeAccess;
+import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeProvider;
 import java.io.IOException;
 import java.net.URI;
@@ -57,7 +57,7 @@ import picocli.CommandLine.Option;
       "137:killed on purpose (--chaos)",
       "143:stopped by SIGTERM, cleanly"
     })
-public final class ReplicaMain extends CheckedCommand {
+public final class ReplicaMain extends ServerCommand {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaMain.class);
   private static final int FAN_OUT_MAX = 9;
 
@@ -242,7 +242,7 @@ public final class ReplicaMain extends CheckedCommand {
     } catch (ReplicaFailure e) {
       return report(e);
     } catch (RuntimeException e) {
-      if (DiskRoom.isMissingFor(e)) {
+      if (DiskFullCheck.isMissingFor(e)) {
         return report(ReplicaFailure.noRoom(data));
       }
       throw e;
@@ -254,7 +254,7 @@ public final class ReplicaMain extends CheckedCommand {
       TreeMap<String, HostPort> targets,
       ReplicaConfiguration.Membership membership,
       ProviderSettings settings) {
-    Optional<StripeAccess> stripe = stripeAccess();
+    Optional<StripeCredentials> stripe = stripeAccess();
     Optional<MailServer> mailServer = checked(mail::server);
     ReplicaConfiguration configuration =
         new ReplicaConfiguration(
@@ -312,18 +312,18 @@ public final class ReplicaMain extends CheckedCommand {
     }
     Optional<HostPort> advertised =
         Optional.ofNullable(advertise).map(text -> address("--advertise", text));
-    if (advertised.filter(PeerTargets::isWildcard).isPresent()) {
+    if (advertised.filter(PeerAddresses::isWildcard).isPresent()) {
       throw wrong("--advertise is an address that others can reach, not " + advertise);
     }
     return new ReplicaConfiguration.Membership(advertised, members, fanOut);
   }
 
-  private Optional<StripeAccess> stripeAccess() {
+  private Optional<StripeCredentials> stripeAccess() {
     if (stripeKeyFile == null && stripeUrl != null) {
       throw wrong("--stripe-url needs --stripe-key-file");
     }
     return Optional.ofNullable(stripeKeyFile)
-        .map(file -> checked(() -> StripeAccess.read(file, stripeUrl)));
+        .map(file -> checked(() -> StripeCredentials.read(file, stripeUrl)));
   }
 
   private URI memberUrl(String text) {

@@ -1,16 +1,16 @@
 package grapevine.replica;
 
-import grapevine.common.CheckedCommand;
+import grapevine.common.ServerCommand;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseRefusedException;
-import grapevine.database.DiskRoom;
-import grapevine.database.NewCluster;
+import grapevine.database.DiskFullCheck;
+import grapevine.database.ClusterRestore;
 import grapevine.database.StorageFailedException;
 import grapevine.ordering.erasure.ErasureListText;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.MemberId;
-import grapevine.replica.erasure.FoundErasures;
+import grapevine.replica.erasure.ErasureListFinder;
 import grapevine.replica.photo.RestoredPhotos;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "2:wrong arguments",
       "5:the backup is damaged or no backup, or the directory is not empty"
     })
-final class RestoreMain extends CheckedCommand {
+final class RestoreMain extends ServerCommand {
   private static final int REPLICAS_MAX = 99;
   private static final String KEY_FILE = "cluster.key";
   private static final String SETTINGS_FILE = "cluster.conf";
@@ -100,7 +100,7 @@ final class RestoreMain extends CheckedCommand {
   public Integer call() {
     List<String> members = members();
     byte[] key = key();
-    FoundErasures erasures = erasures();
+    ErasureListFinder erasures = erasures();
     try {
       refuseUsedDirectory();
       restore(members, key, erasures);
@@ -115,19 +115,19 @@ final class RestoreMain extends CheckedCommand {
     } catch (IOException | UncheckedIOException | DiskFullException | StorageFailedException e) {
       return failed(
           ExitCode.FAILED,
-          DiskRoom.isMissingFor(e)
+          DiskFullCheck.isMissingFor(e)
               ? "there is no room for " + data + ": free some, empty it, and restore again"
               : "cannot read or write: " + e.getMessage());
     }
   }
 
-  private void restore(List<String> members, byte[] key, FoundErasures erasures)
+  private void restore(List<String> members, byte[] key, ErasureListFinder erasures)
       throws IOException {
     Files.createDirectories(data);
     Path prepared = data.resolve("restoring.db");
     Files.deleteIfExists(prepared);
     try {
-      NewCluster cluster = NewCluster.prepare(backup, prepared, erasures.list());
+      ClusterRestore cluster = ClusterRestore.prepare(backup, prepared, erasures.list());
       SecureRandom random = new SecureRandom();
       for (String member : members) {
         cluster.plant(data.resolve(member), new MemberId(member, 1 + (random.nextLong() >>> 2)));
@@ -156,7 +156,7 @@ final class RestoreMain extends CheckedCommand {
   }
 
   private void report(
-      List<String> members, NewCluster cluster, RestoredPhotos photos, FoundErasures erasures) {
+      List<String> members, ClusterRestore cluster, RestoredPhotos photos, ErasureListFinder erasures) {
     say("Restored " + backup + " for " + String.join(", ", members) + " in " + data);
     if (cluster.executed() > 0) {
       say(
@@ -196,10 +196,10 @@ final class RestoreMain extends CheckedCommand {
     }
   }
 
-  private void reportErasures(NewCluster cluster, FoundErasures erasures) {
+  private void reportErasures(ClusterRestore cluster, ErasureListFinder erasures) {
     erasures.used().forEach(this::say);
     erasures.warnings().forEach(warning -> say("WARNING: " + warning));
-    NewCluster.Repeated repeated = cluster.repeated();
+    ClusterRestore.RepeatedErasures repeated = cluster.repeated();
     if (repeated.erasures() > 0) {
       say("Erasures done again: " + repeated.erasures() + "; orders erased: " + repeated.orders());
     } else if (!erasures.used().isEmpty()) {
@@ -321,10 +321,10 @@ final class RestoreMain extends CheckedCommand {
     }
   }
 
-  private FoundErasures erasures() {
+  private ErasureListFinder erasures() {
     try {
-      FoundErasures found =
-          new FoundErasures(
+      ErasureListFinder found =
+          new ErasureListFinder(
               clusterKey == null
                   ? Optional.empty()
                   : Optional.of(ClusterKey.read(clusterKey).clusterId()));

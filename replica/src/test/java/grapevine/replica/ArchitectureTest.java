@@ -48,12 +48,12 @@ class ArchitectureTest {
                 // The real side of the clock and the scheduler.
                 "HostClock",
                 "ThreadScheduler",
-                "TurnPace",
+                "LoopPacer",
                 // The commands, and the start before any job runs.
                 "ReplicaMain",
                 "ProvidersMain",
-                "Joining",
-                "Recovery",
+                "ClusterJoin",
+                "DatabaseRecovery",
                 "SnapshotInstall",
                 // Ratis and TLS read the system clock themselves.
                 "RatisForcedLog",

@@ -6,7 +6,7 @@ import grapevine.common.HostPort;
 import grapevine.common.link.LinkClient;
 import grapevine.common.link.LinkDialler;
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
@@ -121,7 +121,7 @@ class EncryptedLinksTest {
   }
 
   private static ClusterTls tls(ClusterKey key, ProcessIdentity identity) {
-    return new ClusterTls(key, identity, new ClusterLevel(FeatureLevel.KNOWN));
+    return new ClusterTls(key, identity, new ClusterFeatureLevel(FeatureLevel.KNOWN));
   }
 
   private record Events(BlockingQueue<String> queue) implements LinkClient.Listener {

@@ -13,7 +13,7 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Token;
 import grapevine.replica.endpoint.LiveViewEndpoint;
-import grapevine.replica.expiry.ExpiryScan;
+import grapevine.replica.expiry.OrderExpiryScan;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ExpiryTest {
   private static final CallId OVERDUE = new CallId(2, 2);
   private static final String[] NAMES = {"rm1", "rm2", "rm3"};
   private static final Duration ANSWER_MAX = Duration.ofMillis(UnansweredOrders.ANSWER_MILLIS_MAX);
-  private static final Duration GRACE = Duration.ofMillis(ExpiryScan.GRACE_MILLIS);
+  private static final Duration GRACE = Duration.ofMillis(OrderExpiryScan.GRACE_MILLIS);
 
   @TempDir Path directory;
   private final VirtualTime time = new VirtualTime();

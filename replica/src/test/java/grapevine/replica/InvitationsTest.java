@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.HostPort;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.security.ProcessCredentials;
 import grapevine.common.tls.CertificateClient;
 import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ClusterTls;
@@ -123,7 +123,7 @@ class InvitationsTest {
     String code =
         Invitation.code(
             TestCluster.KEY, process, Duration.ofMinutes(5), System.currentTimeMillis());
-    ProcessKey key = CertificateClient.first(replicaManager, code);
+    ProcessCredentials key = CertificateClient.first(replicaManager, code);
     return ClusterKey.of(key);
   }
 
@@ -135,6 +135,6 @@ class InvitationsTest {
   }
 
   private static ClusterTls tls(ClusterKey key, ProcessIdentity identity) {
-    return new ClusterTls(key, identity, new ClusterLevel(FeatureLevel.KNOWN));
+    return new ClusterTls(key, identity, new ClusterFeatureLevel(FeatureLevel.KNOWN));
   }
 }

@@ -16,7 +16,7 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Token;
 import grapevine.replica.endpoint.StatusPage;
 import grapevine.replica.member.MembersPage;
-import grapevine.replica.member.RetiredData;
+import grapevine.replica.member.RetiredMemberFiles;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import java.io.IOException;
@@ -229,7 +229,7 @@ class MembersTest {
       cluster.awaitState("rm1", "rm3", State.ACTIVE);
       cluster.awaitEqual(3);
       assertThat(incarnation(cluster, "rm3")).isNotEqualTo(before);
-      await().until(() -> RetiredData.in(cluster.directory("rm3")).isEmpty());
+      await().until(() -> RetiredMemberFiles.in(cluster.directory("rm3")).isEmpty());
       cluster.link("rm3").awaitStatus(ReplicaStatus.ACTIVE);
       RecoveryTest.place(cluster, "rm3", 4);
       for (int n = 2; n <= 3; n++) {

@@ -18,16 +18,16 @@ import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.ordering.places.ProviderMode;
 import grapevine.ordering.places.ProviderWants;
 import grapevine.ordering.places.Tile;
-import grapevine.replica.opendata.OpenData;
+import grapevine.replica.opendata.OpenDataSources;
 import grapevine.replica.opendata.ProviderSource;
-import grapevine.replica.opendata.ProviderSource.Fetched;
+import grapevine.replica.opendata.ProviderSource.FetchResult;
 import grapevine.replica.provider.Coordinates;
 import grapevine.replica.provider.FailureReason;
-import grapevine.replica.provider.FoundArea;
-import grapevine.replica.provider.FoundRestaurant;
-import grapevine.replica.provider.FoundRestaurant.Offer;
-import grapevine.replica.provider.HygieneArea;
-import grapevine.replica.provider.Inspection;
+import grapevine.replica.provider.AreaRestaurants;
+import grapevine.replica.provider.OsmRestaurant;
+import grapevine.replica.provider.OsmRestaurant.Availability;
+import grapevine.replica.provider.AreaHygieneRatings;
+import grapevine.replica.provider.HygieneInspection;
 import grapevine.replica.provider.ProviderResult;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
@@ -92,9 +92,9 @@ class OpenDataTest {
     RestaurantFound fresh = (RestaurantFound) area(List.of(found("node/1", 7L)), rated(5L)).get(0);
     assertThat(fresh.hygiene()).isNull();
     RestaurantFound before = fresh.rated(KNOWN);
-    FoundArea map = new FoundArea(TILE, List.of(found("node/1", 7L)), false, FETCHED);
+    AreaRestaurants map = new AreaRestaurants(TILE, List.of(found("node/1", 7L)), false, FETCHED);
     List<ProviderFact> facts =
-        OpenData.area(AreaWanted.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
+        OpenDataSources.area(AreaWanted.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
     assertThat(((RestaurantFound) facts.get(0)).hygiene()).isEqualTo(KNOWN);
   }
 
@@ -103,22 +103,22 @@ class OpenDataTest {
     RestaurantFound second =
         (RestaurantFound) area(List.of(found("node/1", 4L, 5L)), rated(5L)).get(0);
     assertThat(second.fhrsId()).isEqualTo(5L);
-    FoundArea map = new FoundArea(TILE, List.of(found("node/1", 4L, 5L)), false, FETCHED);
-    for (ProviderResult<HygieneArea> hygiene :
-        List.of(rated(6L), ProviderResult.<HygieneArea>failed(FailureReason.TIMEOUT))) {
+    AreaRestaurants map = new AreaRestaurants(TILE, List.of(found("node/1", 4L, 5L)), false, FETCHED);
+    for (ProviderResult<AreaHygieneRatings> hygiene :
+        List.of(rated(6L), ProviderResult.<AreaHygieneRatings>failed(FailureReason.TIMEOUT))) {
       assertThat(
-              OpenData.area(AreaWanted.now(TILE, FETCHED), map, hygiene, id -> Optional.of(second)))
+              OpenDataSources.area(AreaWanted.now(TILE, FETCHED), map, hygiene, id -> Optional.of(second)))
           .startsWith(second);
     }
   }
 
   @Test
   void a_restaurant_that_neither_delivers_nor_does_takeaway_is_not_offered() {
-    List<FoundRestaurant> restaurants =
+    List<OsmRestaurant> restaurants =
         List.of(
-            found("node/1", Offer.NO, Offer.NO),
-            found("node/2", Offer.NO, Offer.UNKNOWN),
-            found("node/3", Offer.UNKNOWN, Offer.NO));
+            found("node/1", Availability.NO, Availability.NO),
+            found("node/2", Availability.NO, Availability.UNKNOWN),
+            found("node/3", Availability.UNKNOWN, Availability.NO));
     List<ProviderFact> facts = area(restaurants, rated(5L));
     assertThat(facts).hasSize(3);
     assertThat(((RestaurantFound) facts.get(0)).only()).isEqualTo(Service.DELIVERY);
@@ -133,12 +133,12 @@ class OpenDataTest {
     RestaurantFound other = (RestaurantFound) area(List.of(found("way/2", 6L)), rated(5L)).get(0);
     Map<String, RestaurantFound> known =
         new TreeMap<>(Map.of("osm-node-1", rated.rated(KNOWN), "osm-way-2", other.rated(KNOWN)));
-    HygieneArea told = ((ProviderResult.Found<HygieneArea>) rated(5L)).value();
+    AreaHygieneRatings told = ((ProviderResult.Found<AreaHygieneRatings>) rated(5L)).value();
     List<String> ids = List.of("osm-node-1", "osm-way-2", "osm-node-404");
-    assertThat(OpenData.ratings(told, ids, id -> Optional.ofNullable(known.get(id))))
+    assertThat(OpenDataSources.ratings(told, ids, id -> Optional.ofNullable(known.get(id))))
         .containsExactly(rated, new RatingsLoaded(TILE, FETCHED));
     known.put("osm-node-1", rated);
-    assertThat(OpenData.ratings(told, ids, id -> Optional.ofNullable(known.get(id))))
+    assertThat(OpenDataSources.ratings(told, ids, id -> Optional.ofNullable(known.get(id))))
         .containsExactly(new RatingsLoaded(TILE, FETCHED));
   }
 
@@ -154,7 +154,7 @@ class OpenDataTest {
               PostcodeResolved.class, fact -> assertThat(fact.known()).isFalse());
       server.enqueue(new MockResponse.Builder().code(429).body("slow down").build());
       server.enqueue(new MockResponse.Builder().code(429).body("slow down").build());
-      Fetched refused = fetch(server);
+      FetchResult refused = fetch(server);
       assertThat(refused.facts()).isEmpty();
       assertThat(refused.silence().millis()).isGreaterThanOrEqualTo(30_000);
     }
@@ -170,24 +170,24 @@ class OpenDataTest {
               200,
               "{\"osm3s\":{\"timestamp_osm_base\":\"" + Instant.now() + "\"},\"elements\":[]}"));
       server.enqueue(new MockResponse.Builder().code(429).body("slow down").build());
-      Fetched fetched =
+      FetchResult fetched =
           fetch(
               server,
-              providers -> new OpenData.Areas(providers, () -> FETCHED),
+              providers -> new OpenDataSources.RestaurantSource(providers, () -> FETCHED),
               AreaWanted.now(TILE, FETCHED));
       assertThat(fetched.facts()).singleElement().isInstanceOf(AreaLoaded.class);
       assertThat(fetched.silence().provider()).isEqualTo("fsa");
     }
   }
 
-  private Fetched fetch(MockWebServer server) {
+  private FetchResult fetch(MockWebServer server) {
     return fetch(
         server,
-        providers -> new OpenData.Postcodes(providers, () -> FETCHED),
+        providers -> new OpenDataSources.PostcodeSource(providers, () -> FETCHED),
         PostcodeWanted.now(POSTCODE, FETCHED));
   }
 
-  private Fetched fetch(
+  private FetchResult fetch(
       MockWebServer server, Function<Providers, ProviderSource> source, Want want) {
     URI url = URI.create("http://127.0.0.1:" + server.getPort());
     ProviderSettings settings =
@@ -208,9 +208,9 @@ class OpenDataTest {
   }
 
   private static List<ProviderFact> area(
-      List<FoundRestaurant> restaurants, ProviderResult<HygieneArea> hygiene) {
-    FoundArea found = new FoundArea(TILE, restaurants, false, FETCHED);
-    return OpenData.area(AreaWanted.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
+      List<OsmRestaurant> restaurants, ProviderResult<AreaHygieneRatings> hygiene) {
+    AreaRestaurants found = new AreaRestaurants(TILE, restaurants, false, FETCHED);
+    return OpenDataSources.area(AreaWanted.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
   }
 
   private static Optional<RestaurantFound> known(String id) {
@@ -218,13 +218,13 @@ class OpenDataTest {
         new RestaurantFound(id, "before", 54.767, -1.573, List.of(), null, KNOWN, null, null, 1));
   }
 
-  private static FoundRestaurant found(String osmId, Long... fhrsIds) {
-    return found(osmId, Offer.YES, Offer.UNKNOWN, fhrsIds);
+  private static OsmRestaurant found(String osmId, Long... fhrsIds) {
+    return found(osmId, Availability.YES, Availability.UNKNOWN, fhrsIds);
   }
 
-  private static FoundRestaurant found(
-      String osmId, Offer takeaway, Offer delivery, Long... fhrsIds) {
-    return new FoundRestaurant(
+  private static OsmRestaurant found(
+      String osmId, Availability takeaway, Availability delivery, Long... fhrsIds) {
+    return new OsmRestaurant(
         osmId,
         "Ann's",
         new Coordinates(54.767, -1.573),
@@ -235,8 +235,8 @@ class OpenDataTest {
         List.of(fhrsIds));
   }
 
-  private static ProviderResult<HygieneArea> rated(long fhrsId) {
-    Inspection rating = new Inspection(fhrsId, "Ann's", new HygieneRating("5", "2026-03-01"), null);
-    return new ProviderResult.Found<>(new HygieneArea(TILE, List.of(rating), false, FETCHED));
+  private static ProviderResult<AreaHygieneRatings> rated(long fhrsId) {
+    HygieneInspection rating = new HygieneInspection(fhrsId, "Ann's", new HygieneRating("5", "2026-03-01"), null);
+    return new ProviderResult.Found<>(new AreaHygieneRatings(TILE, List.of(rating), false, FETCHED));
   }
 }

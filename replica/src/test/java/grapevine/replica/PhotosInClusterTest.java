@@ -8,7 +8,7 @@ import grapevine.common.Json;
 import grapevine.common.photo.BackupPhotos;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.common.photo.PhotoClient;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.time.VirtualTime;
@@ -53,7 +53,7 @@ class PhotosInClusterTest {
           new ClusterTls(
               TestCluster.KEY,
               ProcessIdentity.frontEnd("fe1"),
-              new ClusterLevel(FeatureLevel.KNOWN)));
+              new ClusterFeatureLevel(FeatureLevel.KNOWN)));
 
   @TempDir private Path directory;
   private TestCluster cluster;

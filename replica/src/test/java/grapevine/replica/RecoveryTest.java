@@ -17,7 +17,7 @@ import grapevine.protocol.Token;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
-import grapevine.replica.start.Recovery;
+import grapevine.replica.start.DatabaseRecovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +130,7 @@ class RecoveryTest {
       ReplicaConfiguration configuration, TreeMap<String, HostPort> peers, String reason) {
     assertThatThrownBy(
             () ->
-                new Recovery(
+                new DatabaseRecovery(
                         configuration,
                         ClusterTls.ofOperator(TestCluster.KEY),
                         peers,

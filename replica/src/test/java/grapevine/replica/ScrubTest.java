@@ -7,8 +7,8 @@ import grapevine.database.ReplicaDatabase;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Token;
-import grapevine.replica.repair.OperationSource;
-import grapevine.replica.repair.Scrubber;
+import grapevine.replica.repair.OperationRepairSource;
+import grapevine.replica.repair.ScrubJob;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -63,18 +63,18 @@ class ScrubTest {
   void operations_are_told_to_holders_of_the_key_only() {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       assertThat(cluster.link("rm1").place(FIRST, Token.EMPTY).outcome()).isEqualTo(Outcome.DONE);
-      String path = OperationSource.PATH + FIRST;
+      String path = OperationRepairSource.PATH + FIRST;
       assertThat(cluster.get("rm1", path).statusCode()).isEqualTo(200);
-      assertThat(cluster.get("rm1", OperationSource.PATH + new CallId(1, 2)).statusCode())
+      assertThat(cluster.get("rm1", OperationRepairSource.PATH + new CallId(1, 2)).statusCode())
           .isEqualTo(404);
-      assertThat(cluster.get("rm1", OperationSource.PATH + "x").statusCode()).isEqualTo(404);
+      assertThat(cluster.get("rm1", OperationRepairSource.PATH + "x").statusCode()).isEqualTo(404);
       assertThat(cluster.send(cluster.request("rm1", path).GET()).statusCode()).isEqualTo(401);
     }
   }
 
   /** One look reads the operations, and the next one the log. */
   private void scrubOneRound(TestCluster cluster) {
-    time.advance(Scrubber.PAUSE.multipliedBy(2));
+    time.advance(ScrubJob.PAUSE.multipliedBy(2));
     // Repairs reach the disk with the next commit at the latest.
     assertThat(cluster.link("rm2").place(new CallId(1, 2), Token.EMPTY).outcome())
         .isEqualTo(Outcome.DONE);

@@ -18,12 +18,12 @@ import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.replica.forced.ForcedLog;
 import grapevine.replica.forced.ForcedLogFactory;
-import grapevine.replica.forced.ForcedSettings;
-import grapevine.replica.forced.ForcedTransport;
+import grapevine.replica.forced.ForcedLogSettings;
+import grapevine.replica.forced.ForcedLogTransport;
 import grapevine.replica.forced.RatisForcedLog;
 import grapevine.replica.member.MembersPage;
 import grapevine.replica.opendata.LiveProviders;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.provider.ProviderSettings;
@@ -72,7 +72,7 @@ public final class TestCluster implements AutoCloseable {
       name -> LiveProviders.of(ProviderSettings.OFFLINE, HostClock.SYSTEM);
   private Function<String, Scheduler> schedulers = ThreadScheduler::new;
   private Function<String, Optional<PaymentProvider>> payments = name -> Optional.empty();
-  private Function<String, GuardedClient> outside;
+  private Function<String, SsrfSafeHttpClient> outside;
   private boolean isChaosAllowed;
   private long diskReserveBytes = (long) ReplicaConfiguration.DISK_RESERVE_MEBIBYTES << 20;
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
@@ -106,7 +106,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Gives each one that starts from now on its client for webhooks. */
-  public TestCluster withOutside(Function<String, GuardedClient> client) {
+  public TestCluster withOutside(Function<String, SsrfSafeHttpClient> client) {
     outside = client;
     return this;
   }
@@ -409,13 +409,13 @@ public final class TestCluster implements AutoCloseable {
       MemberId me,
       List<MemberId> founders,
       long appliedIndex,
-      ForcedTransport transport,
+      ForcedLogTransport transport,
       ForcedLog.Listener listener)
       throws IOException {
-    ForcedSettings usual = ForcedSettings.standard(KEY.clusterId());
+    ForcedLogSettings usual = ForcedLogSettings.standard(KEY.clusterId());
     boolean isAlone = founders.size() == 1 && !Files.exists(directory);
-    ForcedSettings settings =
-        new ForcedSettings(
+    ForcedLogSettings settings =
+        new ForcedLogSettings(
             usual.group(),
             usual.electionMin(),
             usual.electionMax(),

@@ -8,7 +8,7 @@ import grapevine.common.Json;
 import grapevine.common.link.LinkClient;
 import grapevine.common.link.LinkDialler;
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
@@ -269,7 +269,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   private static ClusterTls tls(ClusterKey key, int level) {
-    return new ClusterTls(key, ProcessIdentity.frontEnd("test"), new ClusterLevel(level));
+    return new ClusterTls(key, ProcessIdentity.frontEnd("test"), new ClusterFeatureLevel(level));
   }
 
   private static Operation order(CallId callId, long placedAtMillis) {

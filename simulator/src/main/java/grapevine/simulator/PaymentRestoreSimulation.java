@@ -1,6 +1,6 @@
 package grapevine.simulator;
 
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.Probes;
@@ -54,7 +54,7 @@ final class PaymentRestoreSimulation {
     Path prepared = directory.resolve("prepared.db");
     try {
       PaymentWorkload lost = simulation.liveUntilLost(backup);
-      return simulation.goOn(lost, NewCluster.prepare(backup, prepared));
+      return simulation.goOn(lost, ClusterRestore.prepare(backup, prepared));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
@@ -85,7 +85,7 @@ final class PaymentRestoreSimulation {
     }
   }
 
-  private int goOn(PaymentWorkload lost, NewCluster cluster) {
+  private int goOn(PaymentWorkload lost, ClusterRestore cluster) {
     Function<MemberId, Disk> restored =
         founder ->
             SqliteDisk.restored(

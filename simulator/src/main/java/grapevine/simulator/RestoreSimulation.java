@@ -1,6 +1,6 @@
 package grapevine.simulator;
 
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -84,7 +84,7 @@ final class RestoreSimulation {
     Path prepared = directory.resolve("prepared.db");
     try {
       simulation.liveUntilLost(backup);
-      simulation.goOn(NewCluster.prepare(backup, prepared));
+      simulation.goOn(ClusterRestore.prepare(backup, prepared));
       return simulation.result();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -143,7 +143,7 @@ final class RestoreSimulation {
     return true;
   }
 
-  private void goOn(NewCluster cluster) {
+  private void goOn(ClusterRestore cluster) {
     Probes probes =
         new Probes(
             List.of(
@@ -188,7 +188,7 @@ final class RestoreSimulation {
     }
   }
 
-  private SqliteDisk restored(MemberId founder, NewCluster cluster) {
+  private SqliteDisk restored(MemberId founder, ClusterRestore cluster) {
     MemberId member = new MemberId(founder.name(), founder.incarnation() + INCARNATIONS_LATER);
     openWork.joined(BACKUP, member);
     return SqliteDisk.restored(directory, member, cluster);

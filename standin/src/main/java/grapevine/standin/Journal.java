@@ -4,7 +4,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class Journal implements AutoCloseable {
   private void restore(String line) {
     try {
       shelf.put(Json.read(line, Payment.class));
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       LOG.warn("{} has a damaged line, so one change of a payment is lost", file);
     }
   }

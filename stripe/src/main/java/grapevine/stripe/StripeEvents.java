@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.security.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ public final class StripeEvents {
       throw new Refused("The header Stripe-Signature is missing");
     }
     String text = new String(body, StandardCharsets.UTF_8);
-    if (secrets.stream().noneMatch(secret -> Library.accepts(text, signature, secret, nowMillis))) {
+    if (secrets.stream().noneMatch(secret -> LazyStripeLibrary.accepts(text, signature, secret, nowMillis))) {
       throw new Refused(
           "The signature is wrong, or older than five minutes. Check "
               + FLAG
@@ -94,19 +94,19 @@ public final class StripeEvents {
     JsonNode event;
     try {
       event = Json.read(text, JsonNode.class);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       throw new Refused("The event is not JSON");
     }
     JsonNode metadata = event.at("/data/object/metadata");
     return new Event(
         event.path("id").asText(),
         event.path("type").asText(),
-        metadata.path(Metadata.CLUSTER).textValue(),
-        metadata.path(Metadata.ORDER).textValue());
+        metadata.path(MetadataKeys.CLUSTER).textValue(),
+        metadata.path(MetadataKeys.ORDER).textValue());
   }
 
   /** Apart, so that a front end without a secret loads none of Stripe's classes. */
-  private static final class Library {
+  private static final class LazyStripeLibrary {
     static boolean accepts(String text, String signature, String secret, long nowMillis) {
       Clock clock = Clock.fixed(Instant.ofEpochMilli(nowMillis), ZoneOffset.UTC);
       try {

@@ -54,26 +54,26 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   private final V1Services stripe;
-  private final StripeAccess access;
+  private final StripeCredentials access;
   private final String cluster;
 
-  private interface Calls<T> {
+  private interface StripeCalls<T> {
     T make() throws StripeException, Failure;
   }
 
   /**
    * @param cluster tells our payments and keys from those of other clusters in the same account
    */
-  public StripeProvider(StripeAccess access, String cluster) {
+  public StripeProvider(StripeCredentials access, String cluster) {
     this(access, cluster, CALL_MAX);
   }
 
-  StripeProvider(StripeAccess access, String cluster, Duration callMax) {
+  StripeProvider(StripeCredentials access, String cluster, Duration callMax) {
     this.cluster = cluster;
 
     this.access = access;
     stripe =
-        new StripeClient(new LiveStripeResponseGetter(new Transport(access.url(), callMax))).v1();
+        new StripeClient(new LiveStripeResponseGetter(new StripeHttpClient(access.url(), callMax))).v1();
   }
 
   @Override
@@ -128,7 +128,7 @@ public final class StripeProvider implements PaymentProvider {
             .setPaymentIntent(taken.paymentId())
             .setAmount(refund.pence())
             .putAllMetadata(metadata(checkout))
-            .putMetadata(Metadata.REFUND, refund.id())
+            .putMetadata(MetadataKeys.REFUND, refund.id())
             .addExpand(INTENT_AND_REFUNDS)
             .build();
     return call(
@@ -174,7 +174,7 @@ public final class StripeProvider implements PaymentProvider {
             .build();
     return extract(
         stripe.refunds().list(page, options),
-        refund -> line(refund.getPaymentIntentObject(), Readings.refunded(refund), null));
+        refund -> line(refund.getPaymentIntentObject(), StripeConversions.refunded(refund), null));
   }
 
   private Extract disputes(long since, String after, RequestOptions options)
@@ -202,12 +202,12 @@ public final class StripeProvider implements PaymentProvider {
   /** Null if the payment is not this cluster's. Payments of other programs may have no intent. */
   private Extract.Line line(PaymentIntent intent, Statement.Refunded refund, String dispute) {
     Map<String, String> metadata = intent == null ? null : intent.getMetadata();
-    String orderId = Readings.value(metadata, Metadata.ORDER);
-    if (orderId == null || !cluster.equals(Readings.value(metadata, Metadata.CLUSTER))) {
+    String orderId = StripeConversions.value(metadata, MetadataKeys.ORDER);
+    if (orderId == null || !cluster.equals(StripeConversions.value(metadata, MetadataKeys.CLUSTER))) {
       return null;
     }
     return new Extract.Line(
-        orderId, intent.getId(), Readings.stage(intent), Readings.pence(intent), refund, dispute);
+        orderId, intent.getId(), StripeConversions.stage(intent), StripeConversions.pence(intent), refund, dispute);
   }
 
   /** It has no {@code expires_at}: that would differ between two tries with the same key. */
@@ -237,7 +237,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private Statement statement(Checkout checkout, Session session) throws Failure {
     PaymentIntent intent = session.getPaymentIntentObject();
-    if (intent != null && Readings.stage(intent) != Stage.OPEN) {
+    if (intent != null && StripeConversions.stage(intent) != Stage.OPEN) {
       return statement(checkout, session.getId(), intent);
     }
     boolean isExpired = session.getStatus().equals("expired");
@@ -253,7 +253,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private Statement statement(Checkout checkout, String checkoutId, PaymentIntent intent)
       throws Failure {
-    Stage stage = Readings.stage(intent);
+    Stage stage = StripeConversions.stage(intent);
     if (stage != Stage.TAKEN) {
 
       return new Statement(checkoutId, stage, null, intent.getId(), 0, List.of(), null);
@@ -265,12 +265,12 @@ public final class StripeProvider implements PaymentProvider {
           stage,
           null,
           intent.getId(),
-          Readings.pence(intent),
+          StripeConversions.pence(intent),
           refundsOf(intent, options),
           disputeOf(intent, options));
     } catch (StripeException e) {
       // The write before these calls was made, so it must not look refused.
-      throw new Failure(Failures.of(e).getMessage(), false);
+      throw new Failure(StripeErrors.of(e).getMessage(), false);
     }
   }
 
@@ -287,7 +287,7 @@ public final class StripeProvider implements PaymentProvider {
       throw new Failure("The payment has more than " + PAGE + " refunds at Stripe.", false);
     }
     List<Statement.Refunded> refunds = new ArrayList<>();
-    all.getData().forEach(refund -> refunds.add(Readings.refunded(refund)));
+    all.getData().forEach(refund -> refunds.add(StripeConversions.refunded(refund)));
     Collections.reverse(refunds);
     return refunds;
   }
@@ -306,7 +306,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   private Map<String, String> metadata(Checkout checkout) {
-    return Map.of(Metadata.CLUSTER, cluster, Metadata.ORDER, checkout.orderId());
+    return Map.of(MetadataKeys.CLUSTER, cluster, MetadataKeys.ORDER, checkout.orderId());
   }
 
   private RequestOptions write(Checkout checkout, String key) {
@@ -321,14 +321,14 @@ public final class StripeProvider implements PaymentProvider {
         .setStripeAccount(account.isEmpty() ? null : account);
   }
 
-  private static <T> T call(Calls<T> calls) throws Failure {
+  private static <T> T call(StripeCalls<T> calls) throws Failure {
     try {
       return calls.make();
     } catch (StripeException e) {
-      throw Failures.of(e);
+      throw StripeErrors.of(e);
     } catch (RuntimeException e) {
       // The library checks no answer: one that lacks a field ends like this.
-      throw Failures.unreadable(" (" + e.getClass().getSimpleName() + ")");
+      throw StripeErrors.unreadable(" (" + e.getClass().getSimpleName() + ")");
     }
   }
 }

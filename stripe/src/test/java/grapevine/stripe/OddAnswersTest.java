@@ -40,7 +40,7 @@ class OddAnswersTest {
               .body(body)
               .build());
       StripeProvider provider =
-          new StripeProvider(new StripeAccess(KEY, server.url("/").toString()), "c1");
+          new StripeProvider(new StripeCredentials(KEY, server.url("/").toString()), "c1");
 
       Failure failure =
           catchThrowableOfType(

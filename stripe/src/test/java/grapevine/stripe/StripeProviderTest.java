@@ -301,7 +301,7 @@ class StripeProviderTest {
   }
 
   private StripeProvider provider(String key, String cluster, Duration callMax) {
-    return new StripeProvider(new StripeAccess(key, standIn.url()), cluster, callMax);
+    return new StripeProvider(new StripeCredentials(key, standIn.url()), cluster, callMax);
   }
 
   private Statement held(Checkout checkout) throws Failure {

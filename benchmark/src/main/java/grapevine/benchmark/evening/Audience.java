@@ -7,7 +7,7 @@ import grapevine.benchmark.evening.Screen.Watch;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.http.Loop;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
@@ -35,7 +35,7 @@ final class Audience {
   private final List<FrontEndAddress> frontEnds;
   private final Consumer<String> onRefusal;
   private final SessionSigner sessions;
-  private final GuestSigner guests;
+  private final GuestIdSigner guests;
   private final String credential;
   private final Map<Account, Client> clients = new HashMap<>();
   private final Random dice = new Random(1);
@@ -46,7 +46,7 @@ final class Audience {
     this.frontEnds = frontEnds;
     this.onRefusal = onRefusal;
     sessions = new SessionSigner(key);
-    guests = new GuestSigner(key);
+    guests = new GuestIdSigner(key);
     credential = key.linkCredential();
   }
 

@@ -3,10 +3,10 @@ package grapevine.client.admin;
 import grapevine.api.GrapevineException;
 import grapevine.client.json.Answer;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
-import grapevine.common.tls.StrangerException;
+import grapevine.common.tls.ForeignCertificateException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -77,10 +77,10 @@ public final class ReplicaAdmin {
       return new Answer(text, false);
     } catch (IOException e) {
       String detail = request.url().host() + ":" + request.url().port() + ": " + e.getMessage();
-      throw StrangerException.isIn(e)
+      throw ForeignCertificateException.isIn(e)
           ? new GrapevineException(401, "UNAUTHORIZED", "This is not the cluster's key", detail)
           : new GrapevineException(0, UNREACHABLE, "The replica manager does not answer", detail);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       throw new GrapevineException(
           0, "NOT_AN_ANSWER", "This answer is not from a replica manager", e.getMessage());
     }

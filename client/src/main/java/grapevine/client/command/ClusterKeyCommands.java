@@ -5,7 +5,7 @@ import grapevine.client.admin.ReplicaAdmin;
 import grapevine.client.json.Codec;
 import grapevine.common.HostPort;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.security.ProcessCredentials;
 import grapevine.common.tls.CertificateClient;
 import grapevine.common.tls.Invitation;
 import grapevine.common.tls.ProcessIdentity;
@@ -101,7 +101,7 @@ final class ClusterKeyCommands {
       throw new UsageException(file + " exists already: name another file, or delete it");
     }
     try {
-      ProcessKey key = CertificateClient.first(address(url), String.join("", code));
+      ProcessCredentials key = CertificateClient.first(address(url), String.join("", code));
       key.write(file);
       record Accepted(String process, String file) {}
       String document = Codec.write(new Accepted(key.process(), file.toString()));

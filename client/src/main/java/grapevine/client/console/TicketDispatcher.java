@@ -6,7 +6,7 @@ import grapevine.client.json.Page;
 import grapevine.client.text.OrderText;
 import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,7 +26,7 @@ public final class TicketDispatcher {
   private boolean isOpen;
 
   /** The orders as they were printed, by id. The one that was not seen for longest goes first. */
-  private final Map<String, Order> printed = LastUsed.map(REMEMBERED_MAX);
+  private final Map<String, Order> printed = LruMaps.map(REMEMBERED_MAX);
 
   /**
    * @param news is told which dishes the numbers on a ticket stand for

@@ -6,7 +6,7 @@ import grapevine.client.dialogue.Selection;
 import grapevine.client.json.Printable;
 import grapevine.client.text.RelativeTime;
 import grapevine.client.text.WantedTime;
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.fuzz.Fuzz;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,7 @@ class GeneratedArgumentsTest {
             text -> {
               try {
                 return ItemArgument.parse(text);
-              } catch (UsageException | FieldRefused e) {
+              } catch (UsageException | InvalidFieldException e) {
                 throw new Fuzz.Refused(); // The caller shows either to the customer.
               }
             },

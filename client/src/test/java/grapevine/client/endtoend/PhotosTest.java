@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.ClientFixture;
 import grapevine.common.Json;
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.replica.photo.RestoredPhotos;
 import java.net.URI;
@@ -110,7 +110,7 @@ class PhotosTest {
       assertThat(client.err).contains("Photos that the backup lacks: 1");
     }
 
-    NewCluster restored = NewCluster.prepare(backup, folder.resolve("prepared.db"));
+    ClusterRestore restored = ClusterRestore.prepare(backup, folder.resolve("prepared.db"));
     MEMBERS.forEach(name -> restored.plant(folder.resolve("new/" + name), new MemberId(name, 77)));
     assertThat(RestoredPhotos.plant(backup, folder.resolve("new"), MEMBERS))
         .isEqualTo(new RestoredPhotos(1, 1));

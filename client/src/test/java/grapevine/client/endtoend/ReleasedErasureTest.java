@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.ByteSearch;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.Scope;
@@ -90,7 +90,7 @@ class ReleasedErasureTest {
                 new ErasureList.Entry("e-1", 1, Scope.ofAccount(ann)),
                 new ErasureList.Entry("e-2", 2, Scope.ofGuest(guest))));
     Path restored = Files.createDirectory(folder.resolve("restored"));
-    NewCluster cluster = NewCluster.prepare(backup, restored.resolve("prepared.db"), list);
+    ClusterRestore cluster = ClusterRestore.prepare(backup, restored.resolve("prepared.db"), list);
     cluster.plant(restored.resolve("rm1"), new MemberId("rm1", 77));
     Files.copy(data.resolve("cluster.key"), restored.resolve("cluster.key"));
 

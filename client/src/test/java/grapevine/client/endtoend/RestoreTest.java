@@ -7,7 +7,7 @@ import grapevine.api.internal.RequestFailed;
 import grapevine.client.admin.BackupFile;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.protocol.MemberId;
 import java.net.URI;
@@ -68,7 +68,7 @@ class RestoreTest {
   }
 
   private static void restore(Path backup, Path data) throws Exception {
-    NewCluster cluster = NewCluster.prepare(backup, data.resolveSibling("prepared.db"));
+    ClusterRestore cluster = ClusterRestore.prepare(backup, data.resolveSibling("prepared.db"));
     for (String name : List.of("rm1", "rm2", "rm3")) {
       cluster.plant(data.resolve(name), new MemberId(name, 77));
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.ClientFixture;
 import grapevine.common.ByteSearch;
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.ordering.erasure.ErasureListText;
 import grapevine.protocol.MemberId;
-import grapevine.replica.erasure.FoundErasures;
+import grapevine.replica.erasure.ErasureListFinder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,10 +60,10 @@ class RestoredErasuresTest {
     }
     assertThat(ByteSearch.filesWith(backups, ERASED)).containsExactly(monday);
 
-    FoundErasures found = new FoundErasures(Optional.empty());
+    ErasureListFinder found = new ErasureListFinder(Optional.empty());
     found.search(monday, Optional.empty());
     Path next = Files.createDirectory(folder.resolve("new"));
-    NewCluster.prepare(monday, next.resolve("prepared.db"), found.list())
+    ClusterRestore.prepare(monday, next.resolve("prepared.db"), found.list())
         .plant(next.resolve("rm1"), new MemberId("rm1", 77));
 
     try (RunningCluster cluster = new RunningCluster(next, 1, 1)) {

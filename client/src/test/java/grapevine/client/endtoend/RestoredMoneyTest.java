@@ -10,7 +10,7 @@ import grapevine.client.admin.BackupFile;
 import grapevine.common.Json;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.standin.Call;
 import grapevine.standin.Events;
@@ -93,7 +93,7 @@ class RestoredMoneyTest {
     }
     List<Payment> before = stripe.ledger().payments();
     List<Long> writes = writes();
-    NewCluster.prepare(backup, folder.resolve("prepared.db"))
+    ClusterRestore.prepare(backup, folder.resolve("prepared.db"))
         .plant(folder.resolve("new").resolve("rm1"), new MemberId("rm1", 77));
 
     try (RunningCluster cluster = start("new")) {

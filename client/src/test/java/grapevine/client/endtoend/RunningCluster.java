@@ -19,15 +19,15 @@ import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.MemberId;
 import grapevine.replica.Replica;
 import grapevine.replica.forced.ForcedLog;
-import grapevine.replica.forced.ForcedSettings;
-import grapevine.replica.forced.ForcedTransport;
+import grapevine.replica.forced.ForcedLogSettings;
+import grapevine.replica.forced.ForcedLogTransport;
 import grapevine.replica.forced.RatisForcedLog;
 import grapevine.replica.opendata.LiveProviders;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.standin.StandIn;
-import grapevine.stripe.StripeAccess;
+import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeEvents;
 import grapevine.stripe.StripeProvider;
 import java.io.IOException;
@@ -233,7 +233,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     }
     if (stripe != null) {
       withPayments(
-          new StripeProvider(new StripeAccess(stripe.key(), stripe.url()), key.clusterId()));
+          new StripeProvider(new StripeCredentials(stripe.key(), stripe.url()), key.clusterId()));
     }
     boolean isNewMajority = replicaCount > 2 && Files.notExists(directory.get().resolve("rm1"));
     // All must listen before the first one starts, because each needs the addresses of its peers.
@@ -414,7 +414,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     replica.mailThrough(mail.apply(configuration.name()));
     if (outside != null) {
       replica.callThrough(
-          new GuardedClient(
+          new SsrfSafeHttpClient(
               host -> List.of(InetAddress.getLoopbackAddress()),
               new OkHttpClient.Builder().socketFactory(outside)));
     }
@@ -426,10 +426,10 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
       MemberId me,
       List<MemberId> founders,
       long appliedIndex,
-      ForcedTransport transport,
+      ForcedLogTransport transport,
       ForcedLog.Listener listener)
       throws IOException {
-    ForcedSettings settings = Patient.forcedLog(key, founders.size() == 1);
+    ForcedLogSettings settings = Patient.forcedLog(key, founders.size() == 1);
     RatisForcedLog log =
         RatisForcedLog.open(
             folder, me, founders, !founders.isEmpty(), appliedIndex, transport, listener, settings);

@@ -19,7 +19,7 @@ import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.Reconciler;
 import grapevine.standin.Payment;
 import grapevine.standin.StandIn;
-import grapevine.stripe.StripeAccess;
+import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeProvider;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -71,7 +71,7 @@ final class StripeShop implements AutoCloseable {
     relay.start(InetAddress.getLoopbackAddress(), 0);
     stripe.events().sendTo(List.of(relay.url("/").uri()));
     var provider =
-        new StripeProvider(new StripeAccess(KEY, stripe.url()), RunningFrontEnd.KEY.clusterId());
+        new StripeProvider(new StripeCredentials(KEY, stripe.url()), RunningFrontEnd.KEY.clusterId());
     frontEnd.cluster().raiseLevel();
     outbox =
         frontEnd

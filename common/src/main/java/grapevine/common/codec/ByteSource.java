@@ -157,7 +157,7 @@ public final class ByteSource {
     int start = at;
     at += length;
     long incarnation = readLong();
-    MemberId known = KnownMembers.find(bytes, start, length, incarnation);
+    MemberId known = MemberIdCache.find(bytes, start, length, incarnation);
     if (known != null) {
       return known;
     }
@@ -167,7 +167,7 @@ public final class ByteSource {
           "a member's name cannot have " + name.length() + " characters");
     }
     MemberId member = new MemberId(name, incarnation);
-    KnownMembers.add(bytes, start, length, member);
+    MemberIdCache.add(bytes, start, length, member);
     return member;
   }
 

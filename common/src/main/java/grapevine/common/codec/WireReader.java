@@ -139,7 +139,7 @@ public final class WireReader {
     MemberId sender = readMember();
     MemberId receiver = readMember();
     long sequence = source.readNatural();
-    Gossip.Kind kind = WireCodes.read(source, WireCodes.GOSSIP_KINDS);
+    Gossip.Kind kind = WireEnumCodes.read(source, WireEnumCodes.GOSSIP_KINDS);
     VectorTimestamp replicaTimestamp = readTimestamp();
     VectorTimestamp valueTimestamp = readTimestamp();
     VectorTimestamp floor = readTimestamp();
@@ -170,7 +170,7 @@ public final class WireReader {
   public ReplicaReply readReply() throws MalformedMessageException {
     int kind = source.readCode(WireWriter.FORCED + 1);
     long call = source.readVarint();
-    Outcome outcome = WireCodes.read(source, WireCodes.OUTCOMES);
+    Outcome outcome = WireEnumCodes.read(source, WireEnumCodes.OUTCOMES);
     long lamport = source.readNatural();
     if (kind == WireWriter.UPDATE) {
       Dot dot = readDot();
@@ -221,7 +221,7 @@ public final class WireReader {
     List<Member> read = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       MemberId id = readMember();
-      Member.State state = WireCodes.read(source, WireCodes.MEMBER_STATES);
+      Member.State state = WireEnumCodes.read(source, WireEnumCodes.MEMBER_STATES);
       String address = source.readText(WireLimits.TEXT_BYTES_MAX);
       read.add(new Member(id, state, address, source.readNatural(), source.readNatural()));
     }

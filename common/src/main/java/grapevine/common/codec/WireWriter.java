@@ -148,7 +148,7 @@ public final class WireWriter {
     put(gossip.sender());
     put(gossip.receiver());
     sink.putNatural(gossip.sequence());
-    WireCodes.put(sink, gossip.kind(), WireCodes.GOSSIP_KINDS);
+    WireEnumCodes.put(sink, gossip.kind(), WireEnumCodes.GOSSIP_KINDS);
     put(gossip.replicaTimestamp());
     put(gossip.valueTimestamp());
     put(gossip.floor());
@@ -198,7 +198,7 @@ public final class WireWriter {
 
   public void put(Member member) {
     put(member.id());
-    WireCodes.put(sink, member.state(), WireCodes.MEMBER_STATES);
+    WireEnumCodes.put(sink, member.state(), WireEnumCodes.MEMBER_STATES);
     sink.putText(member.address(), WireLimits.TEXT_BYTES_MAX);
     sink.putNatural(member.since());
     sink.putNatural(member.cut());
@@ -271,7 +271,7 @@ public final class WireWriter {
   private void putHead(int kind, ReplicaReply reply) {
     sink.putByte(kind);
     sink.putVarint(reply.call());
-    WireCodes.put(sink, reply.outcome(), WireCodes.OUTCOMES);
+    WireEnumCodes.put(sink, reply.outcome(), WireEnumCodes.OUTCOMES);
     sink.putNatural(reply.lamport());
   }
 }

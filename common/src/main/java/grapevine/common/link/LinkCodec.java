@@ -2,7 +2,7 @@ package grapevine.common.link;
 
 import grapevine.common.codec.ByteSource;
 import grapevine.common.codec.MalformedMessageException;
-import grapevine.common.codec.WireCodes;
+import grapevine.common.codec.WireEnumCodes;
 import grapevine.common.codec.WireLimits;
 import grapevine.common.codec.WireReader;
 import grapevine.common.codec.WireWriter;
@@ -239,14 +239,14 @@ public final class LinkCodec {
   }
 
   private static void writeStatus(WireWriter writer, LinkMessage.Status status) {
-    WireCodes.put(writer.sink(), status.status(), WireCodes.STATUSES);
+    WireEnumCodes.put(writer.sink(), status.status(), WireEnumCodes.STATUSES);
     writer.put(status.report());
     writer.sink().putCount(status.frontEnds().size(), WireLimits.FRONT_ENDS_MAX);
     status.frontEnds().forEach(report -> writeFrontEnd(writer, report));
   }
 
   private static LinkMessage.Status readStatus(WireReader reader) throws MalformedMessageException {
-    ReplicaStatus status = WireCodes.read(reader.source(), WireCodes.STATUSES);
+    ReplicaStatus status = WireEnumCodes.read(reader.source(), WireEnumCodes.STATUSES);
     ReplicaReport report = reader.readReport();
     int count = reader.source().readCount(WireLimits.FRONT_ENDS_MAX, FRONT_END_BYTES_MIN);
     List<LinkMessage.FrontEndReport> frontEnds = new ArrayList<>(count);

@@ -110,7 +110,7 @@ public final class LinkConnection implements Session.Listener.AutoDemanding {
       return;
     }
     sender =
-        new LinkSender(opened, dialler.counters(), LinkClient.OUTBOUND_BYTES_MAX, new Sending());
+        new LinkSender(opened, dialler.counters(), LinkClient.OUTBOUND_BYTES_MAX, new SendListener());
     isHeard = true;
     underLock(
         () -> {
@@ -238,7 +238,7 @@ public final class LinkConnection implements Session.Listener.AutoDemanding {
     return text.substring(0, Math.min(text.length(), REASON_LENGTH_MAX));
   }
 
-  private final class Sending implements LinkSender.Listener {
+  private final class SendListener implements LinkSender.Listener {
     @Override
     public void overflowed() {
       end("more than " + LinkClient.OUTBOUND_BYTES_MAX + " bytes wait to be sent");

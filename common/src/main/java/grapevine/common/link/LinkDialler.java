@@ -1,7 +1,7 @@
 package grapevine.common.link;
 
 import grapevine.common.HostPort;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ClusterTls;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public final class LinkDialler implements AutoCloseable {
     return tls;
   }
 
-  ClusterLevel level() {
+  ClusterFeatureLevel level() {
     return tls.level();
   }
 

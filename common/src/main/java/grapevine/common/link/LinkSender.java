@@ -56,7 +56,7 @@ public final class LinkSender {
 
   private void flush() {
     for (Optional<ByteBuffer> frame = waiting.poll(); frame.isPresent(); frame = waiting.poll()) {
-      Sending sending = new Sending();
+      SendCallback sending = new SendCallback();
       counters.sent(frame.get().remaining());
       session.sendBinary(frame.get(), sending);
       if (!sending.hasEndedAlready()) {
@@ -70,7 +70,7 @@ public final class LinkSender {
    * thread then goes on itself, because going on from within the callback would deepen the stack
    * with every frame.
    */
-  private final class Sending implements Callback {
+  private final class SendCallback implements Callback {
     private final AtomicBoolean isSecond = new AtomicBoolean();
 
     @Override

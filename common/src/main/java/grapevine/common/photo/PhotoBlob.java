@@ -23,7 +23,7 @@ public final class PhotoBlob {
    *
    * @param members how many members the cluster has
    */
-  public record Stored(String member, int members) {}
+  public record UploadReceipt(String member, int members) {}
 
   public static String hash(byte[] blob) {
     return HexFormat.of().formatHex(Sha256.newDigest().digest(blob));

@@ -1,7 +1,7 @@
 package grapevine.common.photo;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class PhotoClient {
     Optional<byte[]> json = send(request(member, "").GET(), LIST_BYTES_MAX, LIST_MAX);
     try {
       return json.map(bytes -> Json.readOwn(bytes, PhotoList.class)).orElse(PhotoList.EMPTY);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       throw new IOException(member + " sends no list of photos: " + e.getMessage(), e);
     }
   }

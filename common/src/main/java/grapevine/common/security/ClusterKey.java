@@ -54,7 +54,7 @@ public final class ClusterKey {
   private final String firstReleaseDigest;
   private final String metricsDigest;
   private final boolean isEncrypted;
-  private final ProcessKey ofProcess;
+  private final ProcessCredentials ofProcess;
   private final Path file;
 
   /**
@@ -76,7 +76,7 @@ public final class ClusterKey {
     file = null;
   }
 
-  private ClusterKey(ProcessKey key, Path file) {
+  private ClusterKey(ProcessCredentials key, Path file) {
     clusterId = key.clusterId();
     keys = purpose -> Optional.ofNullable(key.keys().get(purpose)).map(HexFormat.of()::parseHex);
     linkCredential = null;
@@ -91,7 +91,7 @@ public final class ClusterKey {
 
   /**
    * Reads a key from a file: hex digits, or any text, of at least {@value #KEY_BYTES_MIN} bytes.
-   * White space around it is ignored. A file with the {@linkplain ProcessKey key of a process} is
+   * White space around it is ignored. A file with the {@linkplain ProcessCredentials key of a process} is
    * read, too.
    */
   public static ClusterKey read(Path file) throws IOException {
@@ -105,8 +105,8 @@ public final class ClusterKey {
     }
     warnWhenOthersMayRead(file);
     String text = new String(content, StandardCharsets.UTF_8).strip();
-    return text.startsWith(ProcessKey.BEGINNING)
-        ? new ClusterKey(ProcessKey.parse(text), file)
+    return text.startsWith(ProcessCredentials.BEGINNING)
+        ? new ClusterKey(ProcessCredentials.parse(text), file)
         : of(text, file.toString());
   }
 
@@ -114,7 +114,7 @@ public final class ClusterKey {
     return of(text, "the cluster key");
   }
 
-  public static ClusterKey of(ProcessKey key) {
+  public static ClusterKey of(ProcessCredentials key) {
     return new ClusterKey(key, null);
   }
 
@@ -152,7 +152,7 @@ public final class ClusterKey {
   }
 
   /** The key of one process, if this is no more than that. */
-  public Optional<ProcessKey> ofProcess() {
+  public Optional<ProcessCredentials> ofProcess() {
     return Optional.ofNullable(ofProcess);
   }
 
@@ -286,14 +286,14 @@ public final class ClusterKey {
    * @param process whom it is for
    * @param purposes of the keys that it gets
    */
-  public ProcessKey shareFor(
+  public ProcessCredentials shareFor(
       String process, Set<KeyPurpose> purposes, String authority, String certificate) {
     requireWhole();
     Map<KeyPurpose, String> shared = new TreeMap<>();
     for (KeyPurpose purpose : purposes) {
       keys.apply(purpose).ifPresent(key -> shared.put(purpose, HexFormat.of().formatHex(key)));
     }
-    return new ProcessKey(
+    return new ProcessCredentials(
         process, clusterId, linkDigest, metricsDigest, shared, authority, certificate, "");
   }
 

@@ -41,7 +41,7 @@ public interface Scheduler extends AutoCloseable {
           job.run();
           return pause;
         };
-    new Repetition(name, executor, steady, pause).runAfter(first);
+    new RepeatingJob(name, executor, steady, pause).runAfter(first);
     return executor;
   }
 
@@ -52,7 +52,7 @@ public interface Scheduler extends AutoCloseable {
    *     blocks
    */
   default Runnable pace(String name, Duration first, PacedJob job) {
-    Repetition repetition = new Repetition(name, executor(name), job, Duration.ofSeconds(1));
+    RepeatingJob repetition = new RepeatingJob(name, executor(name), job, Duration.ofSeconds(1));
     repetition.runAfter(first);
     return repetition::wake;
   }

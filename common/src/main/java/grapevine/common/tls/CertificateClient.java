@@ -2,8 +2,8 @@ package grapevine.common.tls;
 
 import grapevine.common.HostPort;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.InvalidJsonException;
+import grapevine.common.security.ProcessCredentials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,17 +37,17 @@ public final class CertificateClient {
    *
    * @param code of its invitation
    */
-  public static ProcessKey first(HostPort replicaManager, String code) throws IOException {
+  public static ProcessCredentials first(HostPort replicaManager, String code) throws IOException {
     String fingerprint = Invitation.parse(code).fingerprint();
-    return ask(replicaManager, ClusterTls.context(null, new InvitedCheck(fingerprint)), code);
+    return ask(replicaManager, ClusterTls.context(null, new InvitationTrustManager(fingerprint)), code);
   }
 
   /** The next key of a process that has shown the one before. */
-  static ProcessKey next(HostPort replicaManager, ClusterTls tls) throws IOException {
+  static ProcessCredentials next(HostPort replicaManager, ClusterTls tls) throws IOException {
     return ask(replicaManager, tls.context(), null);
   }
 
-  private static ProcessKey ask(HostPort replicaManager, SSLContext context, String code)
+  private static ProcessCredentials ask(HostPort replicaManager, SSLContext context, String code)
       throws IOException {
     HeldCertificate pair = new HeldCertificate.Builder().ecdsa256().build();
     String publicKey = Base64.getEncoder().encodeToString(pair.keyPair().getPublic().getEncoded());
@@ -73,12 +73,12 @@ public final class CertificateClient {
               : connection.getErrorStream()) {
         byte[] answer = in == null ? new byte[0] : in.readNBytes(ANSWER_BYTES_MAX);
         if (status == HttpsURLConnection.HTTP_OK) {
-          return Json.read(answer, ProcessKey.class).with(pair.privateKeyPkcs8Pem());
+          return Json.read(answer, ProcessCredentials.class).with(pair.privateKeyPkcs8Pem());
         }
         String detail = Json.mapper().readTree(answer).path("detail").asText();
         throw new Refused(detail.isEmpty() ? "it answers with status " + status : detail);
       }
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       throw new IOException("it answers what cannot be read: " + e.getMessage(), e);
     } finally {
       connection.disconnect();
@@ -86,10 +86,10 @@ public final class CertificateClient {
   }
 
   /** Knows the replica managers by the fingerprint in the invitation. */
-  private static final class InvitedCheck extends ServerCheck {
+  private static final class InvitationTrustManager extends ServerTrustManager {
     private final String fingerprint;
 
-    InvitedCheck(String fingerprint) {
+    InvitationTrustManager(String fingerprint) {
       this.fingerprint = fingerprint;
     }
 
@@ -100,8 +100,8 @@ public final class CertificateClient {
           || !Invitation.fingerprint(chain[1].getPublicKey()).equals(fingerprint)) {
         throw new CertificateException("it does not belong to the cluster of this invitation");
       }
-      Authority authority = Authority.of(chain[1]);
-      new PeerCheck(authority, System::currentTimeMillis, address -> null, process -> 0)
+      CertificateAuthority authority = CertificateAuthority.of(chain[1]);
+      new ClusterTrustManager(authority, System::currentTimeMillis, address -> null, process -> 0)
           .requireServer(chain, host, port);
     }
   }

@@ -2,7 +2,7 @@ package grapevine.common.tls;
 
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.security.ProcessCredentials;
 import grapevine.common.tls.ProcessIdentity.Role;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -25,8 +25,8 @@ public final class CertificateIssuer {
   public static final String PATH = "/admin/certificate";
 
   private final ClusterKey key;
-  private final Authority authority;
-  private final PeerCheck check;
+  private final CertificateAuthority authority;
+  private final ClusterTrustManager check;
   private final LongSupplier nowMillis;
 
   /**
@@ -39,8 +39,8 @@ public final class CertificateIssuer {
 
   public CertificateIssuer(ClusterKey key, ClusterTls tls, LongSupplier nowMillis) {
     this.key = key;
-    this.authority = Authority.of(key);
-    this.check = new PeerCheck(authority, nowMillis, address -> null, tls::retiredAtMillis);
+    this.authority = CertificateAuthority.of(key);
+    this.check = new ClusterTrustManager(authority, nowMillis, address -> null, tls::retiredAtMillis);
     this.nowMillis = nowMillis;
   }
 
@@ -54,10 +54,10 @@ public final class CertificateIssuer {
    *
    * @param shown the caller's certificates; empty if it has none yet
    */
-  public ProcessKey answer(Request request, X509Certificate[] shown) throws CertificateException {
+  public ProcessCredentials answer(Request request, X509Certificate[] shown) throws CertificateException {
     if (request.code() == null) {
       ProcessIdentity identity = check.identify(shown);
-      long invitedAtMillis = Authority.invitedAtMillis(shown[0]);
+      long invitedAtMillis = CertificateAuthority.invitedAtMillis(shown[0]);
       if (invitedAtMillis == 0) {
         throw new CertificateException(
             identity + " has the cluster key, and needs nobody for this");
@@ -85,7 +85,7 @@ public final class CertificateIssuer {
     return invitation;
   }
 
-  private ProcessKey signed(String publicKey, ProcessIdentity identity, long invitedAtMillis)
+  private ProcessCredentials signed(String publicKey, ProcessIdentity identity, long invitedAtMillis)
       throws CertificateException {
     Set<KeyPurpose> purposes =
         identity.role() == Role.FRONT_END

@@ -2,7 +2,7 @@ package grapevine.common.tls;
 
 import grapevine.common.HostPort;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.security.ProcessCredentials;
 import grapevine.common.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class CertificateRenewal {
     String problem = "no replica manager is known";
     for (HostPort address : replicaManagers.get()) {
       try {
-        ProcessKey next = CertificateClient.next(address, tls);
+        ProcessCredentials next = CertificateClient.next(address, tls);
         tls.renewed(next);
         keep(next);
         return;
@@ -69,7 +69,7 @@ public final class CertificateRenewal {
     LOG.warn("the certificate of {} was not renewed, will try again: {}", tls.me(), problem);
   }
 
-  private void keep(ProcessKey next) {
+  private void keep(ProcessCredentials next) {
     try {
       if (file != null) {
         next.write(file);

@@ -1,10 +1,10 @@
 package grapevine.common.tls;
 
 import grapevine.common.HostPort;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.security.ProcessCredentials;
 import java.io.EOFException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -40,11 +40,11 @@ public final class ClusterTls {
 
   private final ClusterKey key;
   private final ProcessIdentity me;
-  private final ClusterLevel level;
+  private final ClusterFeatureLevel level;
   private final boolean isPlain;
 
   private final OwnCertificate own;
-  private final PeerCheck check;
+  private final ClusterTrustManager check;
   private final SSLContext context;
   private final Map<HostPort, String> expected = new ConcurrentHashMap<>();
   private final Map<HostPort, Boolean> encrypting = new ConcurrentHashMap<>();
@@ -55,21 +55,21 @@ public final class ClusterTls {
    *
    * @param level what this process knows, and what the cluster has agreed on
    */
-  public ClusterTls(ClusterKey key, ProcessIdentity me, ClusterLevel level) {
+  public ClusterTls(ClusterKey key, ProcessIdentity me, ClusterFeatureLevel level) {
     this(key, me, level, Boolean.getBoolean(PLAIN));
   }
 
-  private ClusterTls(ClusterKey key, ProcessIdentity me, ClusterLevel level, boolean isPlain) {
+  private ClusterTls(ClusterKey key, ProcessIdentity me, ClusterFeatureLevel level, boolean isPlain) {
     this.key = key;
     this.me = me;
     this.level = level;
-    Optional<ProcessKey> invited = key.requireFor(me.toString()).ofProcess();
+    Optional<ProcessCredentials> invited = key.requireFor(me.toString()).ofProcess();
     this.isPlain = isPlain && invited.isEmpty();
-    Authority authority = Authority.of(key);
+    CertificateAuthority authority = CertificateAuthority.of(key);
     own = new OwnCertificate(authority, me, System::currentTimeMillis);
     invited.ifPresent(this::renewed);
     check =
-        new PeerCheck(authority, System::currentTimeMillis, expected::get, this::retiredAtMillis);
+        new ClusterTrustManager(authority, System::currentTimeMillis, expected::get, this::retiredAtMillis);
     context = context(own, check);
   }
 
@@ -78,7 +78,7 @@ public final class ClusterTls {
     return new ClusterTls(
         key.requireWhole(),
         new ProcessIdentity(ProcessIdentity.Role.OPERATOR, "operator"),
-        new ClusterLevel(FeatureLevel.KNOWN));
+        new ClusterFeatureLevel(FeatureLevel.KNOWN));
   }
 
   /** Encrypts nothing. */
@@ -86,7 +86,7 @@ public final class ClusterTls {
     return new ClusterTls(
         key,
         new ProcessIdentity(ProcessIdentity.Role.OPERATOR, "plain"),
-        new ClusterLevel(FeatureLevel.KNOWN),
+        new ClusterFeatureLevel(FeatureLevel.KNOWN),
         true);
   }
 
@@ -104,7 +104,7 @@ public final class ClusterTls {
     return me;
   }
 
-  public ClusterLevel level() {
+  public ClusterFeatureLevel level() {
     return level;
   }
 
@@ -157,7 +157,7 @@ public final class ClusterTls {
   }
 
   /** From now on, this invited process shows the certificate in this key. */
-  final void renewed(ProcessKey mine) {
+  final void renewed(ProcessCredentials mine) {
     own.show(HeldCertificate.decode(mine.certificate() + mine.privateKey()));
   }
 

@@ -38,7 +38,7 @@ public record Invitation(
             .put(identity.role() == Role.REPLICA_MANAGER ? REPLICA_MANAGER : FRONT_END)
             .putLong(nowMillis)
             .putInt(Math.toIntExact(lifetime.toMinutes()))
-            .put(fingerprintBytes(Authority.of(key.requireWhole()).certificate().getPublicKey()))
+            .put(fingerprintBytes(CertificateAuthority.of(key.requireWhole()).certificate().getPublicKey()))
             .put(name)
             .array();
     return key.keyFor(KeyPurpose.INVITATION).sign(text, MAC_BYTES);

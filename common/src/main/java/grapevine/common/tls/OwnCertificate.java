@@ -23,13 +23,13 @@ final class OwnCertificate extends X509ExtendedKeyManager {
   /** A handshake asks for a certificate by its alias, and may have chosen it just before. */
   private static final int KEPT = 2;
 
-  private final Authority authority;
+  private final CertificateAuthority authority;
   private final ProcessIdentity me;
   private final LongSupplier nowMillis;
   private final Map<String, HeldCertificate> issued = new LinkedHashMap<>();
   private String newest = "";
 
-  OwnCertificate(Authority authority, ProcessIdentity me, LongSupplier nowMillis) {
+  OwnCertificate(CertificateAuthority authority, ProcessIdentity me, LongSupplier nowMillis) {
     this.authority = authority;
     this.me = me;
     this.nowMillis = nowMillis;
@@ -102,7 +102,7 @@ final class OwnCertificate extends X509ExtendedKeyManager {
         held == null
             ? 0
             : held.certificate().getNotAfter().toInstant().toEpochMilli()
-                - Authority.LIFETIME_MILLIS;
-    return Math.abs(nowMillis.getAsLong() - issuedMillis) > Authority.LIFETIME_MILLIS / 2;
+                - CertificateAuthority.LIFETIME_MILLIS;
+    return Math.abs(nowMillis.getAsLong() - issuedMillis) > CertificateAuthority.LIFETIME_MILLIS / 2;
   }
 }

@@ -39,7 +39,7 @@ public final class VapidKey {
   /** Deriving it would slow down every start, and many clusters never need it. */
   private synchronized KeyPair pair() {
     if (pair == null) {
-      pair = DerivedKeys.of(clusterKey.pushSecret());
+      pair = DerivedKeyPairs.of(clusterKey.pushSecret());
     }
     return pair;
   }

@@ -115,9 +115,9 @@ class WireCodecTest {
 
   @Test
   void every_value_of_an_enum_has_a_code() {
-    assertThat(WireCodes.OUTCOMES).containsExactlyInAnyOrder(Outcome.values());
-    assertThat(WireCodes.GOSSIP_KINDS).containsExactlyInAnyOrder(Gossip.Kind.values());
-    assertThat(WireCodes.STATUSES).containsExactlyInAnyOrder(ReplicaStatus.values());
+    assertThat(WireEnumCodes.OUTCOMES).containsExactlyInAnyOrder(Outcome.values());
+    assertThat(WireEnumCodes.GOSSIP_KINDS).containsExactlyInAnyOrder(Gossip.Kind.values());
+    assertThat(WireEnumCodes.STATUSES).containsExactlyInAnyOrder(ReplicaStatus.values());
   }
 
   private static void assertOnlyWholeIsRead(byte[] whole, Decoder decoder) {

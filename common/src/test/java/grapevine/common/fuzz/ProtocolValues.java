@@ -1,6 +1,6 @@
 package grapevine.common.fuzz;
 
-import grapevine.common.codec.WireCodes;
+import grapevine.common.codec.WireEnumCodes;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ProcessRelease;
 import grapevine.protocol.CallId;
@@ -45,7 +45,7 @@ public final class ProtocolValues {
       case 1 -> new LinkMessage.Call(call());
       case 2 -> new LinkMessage.Reply(reply());
       case 3 ->
-          new LinkMessage.Status(pick(WireCodes.STATUSES), report(), several(3, this::frontEnd));
+          new LinkMessage.Status(pick(WireEnumCodes.STATUSES), report(), several(3, this::frontEnd));
       case 4 -> frontEnd();
       case 5 -> new LinkMessage.Consensus(member(), member(), payload());
       case 6 -> new LinkMessage.Watch(random.nextBoolean());
@@ -117,7 +117,7 @@ public final class ProtocolValues {
 
   private Gossip gossip() {
     return new Gossip(
-        pick(WireCodes.GOSSIP_KINDS),
+        pick(WireEnumCodes.GOSSIP_KINDS),
         member(),
         member(),
         natural(),
@@ -139,7 +139,7 @@ public final class ProtocolValues {
 
   private ReplicaReply reply() {
     long number = random.nextLong();
-    var outcome = pick(WireCodes.OUTCOMES);
+    var outcome = pick(WireEnumCodes.OUTCOMES);
     return switch (random.nextInt(3)) {
       case 0 ->
           new ReplicaReply.UpdateReply(number, outcome, dot(), random.nextBoolean(), natural());
@@ -169,7 +169,7 @@ public final class ProtocolValues {
   }
 
   private Member memberState() {
-    return new Member(member(), pick(WireCodes.MEMBER_STATES), text(), natural(), natural());
+    return new Member(member(), pick(WireEnumCodes.MEMBER_STATES), text(), natural(), natural());
   }
 
   public ForcedCommand forcedCommand() {

@@ -95,7 +95,7 @@ class ClusterKeyTest {
   void a_process_gets_the_keys_of_its_role_and_nothing_that_lets_it_in_elsewhere()
       throws Exception {
     ClusterKey whole = ClusterKey.of(HEX);
-    ProcessKey shared =
+    ProcessCredentials shared =
         whole.shareFor("front end fe3", KeyPurpose.ofFrontEnds(), "authority", "certificate");
     Path file = directory.resolve("fe3.key");
     shared.with("private key").write(file);
@@ -106,8 +106,8 @@ class ClusterKeyTest {
     assertThat(part.clusterId()).isEqualTo(whole.clusterId());
     assertThat(part.isLinkCredential(whole.linkCredential())).isTrue();
     assertThat(part.isMetricsAuthorization("Bearer " + whole.metricsCredential())).isTrue();
-    String guest = new GuestSigner(whole).sign("g");
-    assertThat(new GuestSigner(part).verify(guest)).isEqualTo(new GuestSigner(whole).verify(guest));
+    String guest = new GuestIdSigner(whole).sign("g");
+    assertThat(new GuestIdSigner(part).verify(guest)).isEqualTo(new GuestIdSigner(whole).verify(guest));
     assertThatIllegalArgumentException()
         .isThrownBy(part::linkCredential)
         .withMessageContaining("front end fe3");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.HostPort;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import java.net.InetAddress;
@@ -61,7 +61,7 @@ class ClusterTlsTest {
   @Test
   void a_certificate_is_replaced_long_before_it_expires() throws Exception {
     AtomicLong nowMillis = new AtomicLong(1_800_000_000_000L);
-    Authority authority = Authority.of(KEY);
+    CertificateAuthority authority = CertificateAuthority.of(KEY);
     ProcessIdentity me = ProcessIdentity.replicaManager("rm1");
     OwnCertificate own = new OwnCertificate(authority, me, nowMillis::get);
     String first = own.chooseEngineServerAlias("EC", null, null);
@@ -87,12 +87,12 @@ class ClusterTlsTest {
     assertThat(rm1.isRequired()).isFalse();
     rm1.level().learn(ClusterTls.LEVEL);
     assertThat(rm1.isRequired()).isTrue();
-    assertThat(new ClusterTls(KEY, rm1.me(), new ClusterLevel(ClusterTls.LEVEL - 1)).isUsed())
+    assertThat(new ClusterTls(KEY, rm1.me(), new ClusterFeatureLevel(ClusterTls.LEVEL - 1)).isUsed())
         .isFalse();
   }
 
   private static ClusterTls tls(ClusterKey key, ProcessIdentity identity) {
-    return new ClusterTls(key, identity, new ClusterLevel(FeatureLevel.KNOWN));
+    return new ClusterTls(key, identity, new ClusterFeatureLevel(FeatureLevel.KNOWN));
   }
 
   private static Optional<ProcessIdentity> connect(ClusterTls from, ClusterTls to)

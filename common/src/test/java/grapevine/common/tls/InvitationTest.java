@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.ProcessKey;
+import grapevine.common.security.ProcessCredentials;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class InvitationTest {
     now.addAndGet(Duration.ofDays(29).toMillis());
     X509Certificate second = certificate(renewed(first));
 
-    assertThat(Authority.invitedAtMillis(second)).isEqualTo(NOW);
+    assertThat(CertificateAuthority.invitedAtMillis(second)).isEqualTo(NOW);
     now.addAndGet(Duration.ofDays(2).toMillis());
     assertThatThrownBy(() -> renewed(first)).hasMessageContaining("invite it again");
     assertThat(identity(renewed(second))).isEqualTo(FE3);
@@ -79,24 +79,24 @@ class InvitationTest {
 
   @Test
   void who_has_the_cluster_key_needs_no_other() {
-    X509Certificate own = Authority.of(KEY).issue(FE3, NOW).certificate();
+    X509Certificate own = CertificateAuthority.of(KEY).issue(FE3, NOW).certificate();
     assertThatThrownBy(() -> renewed(own)).hasMessageContaining("has the cluster key");
   }
 
-  private ProcessKey answer(String code) throws CertificateException {
+  private ProcessCredentials answer(String code) throws CertificateException {
     return desk.answer(new CertificateIssuer.Request(code, publicKey), new X509Certificate[0]);
   }
 
-  private ProcessKey renewed(X509Certificate shown) throws CertificateException {
+  private ProcessCredentials renewed(X509Certificate shown) throws CertificateException {
     return desk.answer(
         new CertificateIssuer.Request(null, publicKey), new X509Certificate[] {shown});
   }
 
-  private static X509Certificate certificate(ProcessKey key) {
+  private static X509Certificate certificate(ProcessCredentials key) {
     return Certificates.decodeCertificatePem(key.certificate());
   }
 
-  private static ProcessIdentity identity(ProcessKey key) {
-    return Authority.named(certificate(key)).orElseThrow();
+  private static ProcessIdentity identity(ProcessCredentials key) {
+    return CertificateAuthority.named(certificate(key)).orElseThrow();
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.HostPort;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import java.net.HttpURLConnection;
@@ -27,7 +27,7 @@ class ReplicaConnectionsTest {
   void a_call_is_encrypted_and_needs_no_credential() throws Exception {
     ClusterTls rm1 =
         new ClusterTls(
-            KEY, ProcessIdentity.replicaManager("rm1"), new ClusterLevel(FeatureLevel.KNOWN));
+            KEY, ProcessIdentity.replicaManager("rm1"), new ClusterFeatureLevel(FeatureLevel.KNOWN));
     try (MockWebServer server = new MockWebServer()) {
       server.useHttps(rm1.context().getSocketFactory());
       URI url = start(server);
@@ -59,7 +59,7 @@ class ReplicaConnectionsTest {
         new ClusterTls(
             ClusterKey.of("the key of another one"),
             ProcessIdentity.replicaManager("rm1"),
-            new ClusterLevel(FeatureLevel.KNOWN));
+            new ClusterFeatureLevel(FeatureLevel.KNOWN));
     try (MockWebServer server = new MockWebServer()) {
       server.useHttps(stranger.context().getSocketFactory());
       URI url = start(server);

@@ -1,6 +1,6 @@
 package grapevine.frontend.api;
 
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.common.security.TokenRefusal;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Finds out who sent a request: a guest, who has a signed id, or an account, which has a session.
  * The client keeps both and sends them with each request; a guest who has logged in sends both.
  */
-public record Authenticator(GuestSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
+public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
   static final String GUEST = "Grapevine-Guest";
   public static final Duration COOKIE_LIFE = Duration.ofDays(365);
 

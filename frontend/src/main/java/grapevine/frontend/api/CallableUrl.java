@@ -1,6 +1,6 @@
 package grapevine.frontend.api;
 
-import grapevine.common.net.Destination;
+import grapevine.common.net.OutboundDestination;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.webhooks.WebhookQuery;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class CallableUrl {
 
   private static Optional<String> refusal(String url, List<String> exceptions) {
     try {
-      return Destination.ofUrl(url).refusal(exceptions);
+      return OutboundDestination.ofUrl(url).refusal(exceptions);
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }

@@ -2,7 +2,7 @@ package grapevine.frontend.api;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.cluster.ClusterView;
@@ -461,7 +461,7 @@ public final class ClusterCall {
   private static Answer read(Payload answer) {
     try {
       return Json.readOwn(answer.bytes(), Answer.class);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       // Not the client's fault: replica manager and front end run different releases.
       throw new IllegalStateException("cannot read an answer from the cluster", e);
     }

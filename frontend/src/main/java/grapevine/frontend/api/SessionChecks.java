@@ -1,6 +1,6 @@
 package grapevine.frontend.api;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
@@ -27,18 +27,18 @@ public final class SessionChecks {
   private record Check(long atMillis, long changes, Viewer viewer) {}
 
   /** When each session was last found valid, by its id. */
-  private final Map<String, Check> valid = LastUsed.map(ENTRIES_MAX);
+  private final Map<String, Check> valid = LruMaps.map(ENTRIES_MAX);
 
   /** The number of each account's last change at this front end. */
-  private final Map<String, Long> changed = LastUsed.map(ENTRIES_MAX);
+  private final Map<String, Long> changed = LruMaps.map(ENTRIES_MAX);
 
   private long changes;
 
   /** When the sessions expire that this front end has seen renewed, by their ids. */
-  private final Map<String, Long> renewed = LastUsed.map(ENTRIES_MAX);
+  private final Map<String, Long> renewed = LruMaps.map(ENTRIES_MAX);
 
   /** The ids of sessions and accounts that ended at this front end. */
-  private final Map<String, Boolean> ended = LastUsed.map(ENTRIES_MAX);
+  private final Map<String, Boolean> ended = LruMaps.map(ENTRIES_MAX);
 
   public SessionChecks(LongSupplier nowMillis) {
     this.nowMillis = nowMillis;

@@ -1,6 +1,6 @@
 package grapevine.frontend.api;
 
-import grapevine.common.SealedNames;
+import grapevine.common.JsonSubtypeNames;
 import grapevine.ordering.Answer;
 import grapevine.protocol.Payload;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ public final class WrappedBody {
   public WrappedBody(Class<? extends Answer> type) {
     String field = type.getRecordComponents()[0].getName();
     this.head =
-        ("{\"a\":\"" + SealedNames.of(type) + "\",\"" + field + "\":")
+        ("{\"a\":\"" + JsonSubtypeNames.of(type) + "\",\"" + field + "\":")
             .getBytes(StandardCharsets.UTF_8);
   }
 

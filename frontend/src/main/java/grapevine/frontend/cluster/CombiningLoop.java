@@ -1,6 +1,6 @@
 package grapevine.frontend.cluster;
 
-import grapevine.common.TurnPace;
+import grapevine.common.LoopPacer;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Decides which thread handles the inputs of a loop. One thread at a time takes a turn. A thread
  * that brings an input takes the next turn itself, because waking another one costs more than most
  * inputs. While turns have many inputs, the loop's own thread takes them all, at the pace of {@link
- * TurnPace}. It also takes a turn when one is due without an input.
+ * LoopPacer}. It also takes a turn when one is due without an input.
  */
 final class CombiningLoop implements AutoCloseable {
   private static final int INPUTS_MAX = 16_384;
@@ -57,7 +57,7 @@ final class CombiningLoop implements AutoCloseable {
   private volatile boolean isBusy;
 
   // Below: used only by the thread that has the right to a turn.
-  private final TurnPace pace = new TurnPace();
+  private final LoopPacer pace = new LoopPacer();
   private final List<Runnable> batch = new ArrayList<>();
   private Future<?> alarm = CompletableFuture.completedFuture(null);
   private long alarmNanos;

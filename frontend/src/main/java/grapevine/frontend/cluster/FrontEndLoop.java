@@ -1,7 +1,7 @@
 package grapevine.frontend.cluster;
 
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
@@ -190,7 +190,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   }
 
   /** The feature level that the cluster has agreed on. Safe on any thread. */
-  public ClusterLevel level() {
+  public ClusterFeatureLevel level() {
     return cluster.level();
   }
 

@@ -5,7 +5,7 @@ import grapevine.common.link.LinkClient;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkDialler;
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.Scheduler;
@@ -57,7 +57,7 @@ public final class LinkedReplicas implements ReplicaCluster {
     this.photoLimits = photoLimits;
     this.named = new TreeMap<>(addresses);
     this.tls =
-        new ClusterTls(key, ProcessIdentity.frontEnd(name), new ClusterLevel(FeatureLevel.KNOWN));
+        new ClusterTls(key, ProcessIdentity.frontEnd(name), new ClusterFeatureLevel(FeatureLevel.KNOWN));
     this.dialler = new LinkDialler(tls);
     this.renewal = new ThreadScheduler(name);
     CertificateRenewal.start(renewal, key, tls, this::addresses);
@@ -150,7 +150,7 @@ public final class LinkedReplicas implements ReplicaCluster {
   }
 
   @Override
-  public ClusterLevel level() {
+  public ClusterFeatureLevel level() {
     return tls.level();
   }
 

@@ -3,7 +3,7 @@ package grapevine.frontend.cluster;
 import grapevine.common.HostPort;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ public interface ReplicaCluster extends AutoCloseable {
   int levelOf(String replica);
 
   /** The feature level that the cluster has agreed on, as far as any link has reported it. */
-  ClusterLevel level();
+  ClusterFeatureLevel level();
 
   /** Makes the client with which this front end calls replica managers over HTTP. */
   ReplicaPort newPort();

@@ -144,8 +144,8 @@ record ReplicaPhotos(
       if (answer.status() == DISK_FULL) {
         isDiskFull = true;
       } else if (answer.status() == 200) {
-        PhotoBlob.Stored stored =
-            Json.read(answer.body().getBytes(StandardCharsets.UTF_8), PhotoBlob.Stored.class);
+        PhotoBlob.UploadReceipt stored =
+            Json.read(answer.body().getBytes(StandardCharsets.UTF_8), PhotoBlob.UploadReceipt.class);
         disks.add(stored.member());
         if (disks.size() >= Math.min(DISKS, stored.members())) {
           done.complete(hash);

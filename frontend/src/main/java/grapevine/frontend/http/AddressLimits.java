@@ -1,6 +1,6 @@
 package grapevine.frontend.http;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class AddressLimits {
    * For each address and kind, the time at which everything so far would be done if it came at the
    * lasting rate. That is all a token bucket has to know.
    */
-  private final Map<String, Map<Kind, Long>> doneNanos = LastUsed.map(ADDRESSES_MAX);
+  private final Map<String, Map<Kind, Long>> doneNanos = LruMaps.map(ADDRESSES_MAX);
 
   /** What a request costs. Each kind from READ on also counts as those between READ and it. */
   enum Kind {

@@ -1,6 +1,6 @@
 package grapevine.frontend.http;
 
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.http.HttpException;
@@ -24,7 +24,7 @@ public final class Failures {
     if (failure instanceof RequestRefused refused) {
       return refused.problem();
     }
-    if (failure instanceof JsonRefused refused) {
+    if (failure instanceof InvalidJsonException refused) {
       return of(refused);
     }
     if (failure instanceof HttpException http) {
@@ -62,7 +62,7 @@ public final class Failures {
     return Problem.of(isOurs ? ProblemCode.INTERNAL_ERROR : ProblemCode.BAD_REQUEST);
   }
 
-  private static Problem of(JsonRefused refused) {
+  private static Problem of(InvalidJsonException refused) {
     Problem problem = Problem.of(ProblemCode.valueOf(refused.code()), refused.getMessage());
     return refused.pointer().isEmpty() ? problem : problem.with("pointer", refused.pointer());
   }

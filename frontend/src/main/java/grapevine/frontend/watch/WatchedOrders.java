@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.ordering.WatchResult;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
@@ -28,8 +28,8 @@ public final class WatchedOrders {
 
   private record Read(WatchResult.Body body, int durability, Subscription list) {}
 
-  private final Map<String, Read> reads = LastUsed.map(ORDERS_MAX);
-  private final Map<String, Token> writes = LastUsed.map(ORDERS_MAX);
+  private final Map<String, Read> reads = LruMaps.map(ORDERS_MAX);
+  private final Map<String, Token> writes = LruMaps.map(ORDERS_MAX);
 
   /** Replica managers name the customer only from feature level 7 on. */
   void read(WatchResult.Body body, int durability, Subscription list) {

@@ -3,7 +3,7 @@ package grapevine.frontend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.frontend.api.restaurants.DishRequest;
 import grapevine.frontend.api.restaurants.KitchenRequest;
@@ -62,7 +62,7 @@ class GeneratedBodiesTest {
               try {
                 byte[] clean = CleanJson.copy(json.getBytes(StandardCharsets.UTF_8));
                 return edit.apply(Json.read(clean, body));
-              } catch (JsonRefused | RequestRefused e) {
+              } catch (InvalidJsonException | RequestRefused e) {
                 throw new Fuzz.Refused();
               }
             },

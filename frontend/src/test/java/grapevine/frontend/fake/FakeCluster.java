@@ -6,7 +6,7 @@ import grapevine.common.Json;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.port.HeldPort;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
@@ -99,7 +99,7 @@ public final class FakeCluster implements ReplicaCluster {
   private final Map<String, String> urls = new ConcurrentHashMap<>();
   private volatile List<LinkMessage.FrontEndReport> otherFrontEnds = List.of();
   private final FakePhotos photos = new FakePhotos();
-  private volatile ClusterLevel level = new ClusterLevel(FeatureLevel.KNOWN);
+  private volatile ClusterFeatureLevel level = new ClusterFeatureLevel(FeatureLevel.KNOWN);
   private volatile Listener listener;
   private volatile boolean isWatched;
   private final Map<Long, Runnable> standbys = new ConcurrentSkipListMap<>();
@@ -237,7 +237,7 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** As if some process still ran the first release. */
   public void upgradeIsUnderWay() {
-    level = new ClusterLevel(FeatureLevel.KNOWN);
+    level = new ClusterFeatureLevel(FeatureLevel.KNOWN);
   }
 
   /** As if some process still ran the release of this level. */
@@ -261,7 +261,7 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** The highest level of this release, unless a test changes it. */
   @Override
-  public ClusterLevel level() {
+  public ClusterFeatureLevel level() {
     return level;
   }
 

@@ -2,7 +2,7 @@ package grapevine.ordering.accounts;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
 import grapevine.common.security.MacKey;
@@ -59,7 +59,7 @@ public final class SessionSigner {
       return session.expiresAtMillis() <= nowMillis
           ? new Verdict.Refused(TokenRefusal.EXPIRED)
           : new Verdict.Valid(session);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       return new Verdict.Refused(TokenRefusal.INVALID);
     }
   }

@@ -1,7 +1,7 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
@@ -72,7 +72,7 @@ record QueryAnswers(
     Query<?> query;
     try {
       query = Json.readOwn(payload.bytes(), Query.class);
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       return encode(new Answer.Invalid(e.code(), e.pointer(), e.getMessage()));
     }
     return query instanceof OrderQuery.GetOrder get

@@ -2,7 +2,7 @@ package grapevine.ordering.erasure;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.Turns;
+import grapevine.common.RendezvousRanking;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.state.CommittedState;
@@ -31,7 +31,7 @@ public final class Eraser {
   static final long SESSION_MILLIS = 10_000;
 
   /** How long a member waits for one that is there, is ranked before it, and takes no step. */
-  private static final Turns TURNS = new Turns("grapevine/erasure/1", 5_000);
+  private static final RendezvousRanking TURNS = new RendezvousRanking("grapevine/erasure/1", 5_000);
 
   /** A member that purges keeps new rows in memory, so retention pauses this long between steps. */
   static final long PURGE_PAUSE_MILLIS = 10_000;

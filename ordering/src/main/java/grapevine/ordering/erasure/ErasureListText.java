@@ -3,7 +3,7 @@ package grapevine.ordering.erasure;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -159,7 +159,7 @@ public record ErasureListText(String clusterId, ErasureList list, Optional<Strin
       return entry.matches() && entry.group(2).equals(checksum(entry.group(1)))
           ? Optional.of(Json.read(entry.group(1), ErasureList.Entry.class))
           : Optional.empty();
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       return Optional.empty();
     }
   }

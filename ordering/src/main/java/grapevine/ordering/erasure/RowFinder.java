@@ -2,8 +2,8 @@ package grapevine.ordering.erasure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.common.LastUsed;
-import grapevine.common.security.GuestSigner;
+import grapevine.common.LruMaps;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
@@ -76,7 +76,7 @@ public final class RowFinder {
   private final SortedMap<Long, Long> oldestMillis = new TreeMap<>();
 
   /** When the last orders were due, by the key of their events. It saves most look-ups. */
-  private final Map<Long, Long> dueMillis = LastUsed.map(ORDERS_REMEMBERED);
+  private final Map<Long, Long> dueMillis = LruMaps.map(ORDERS_REMEMBERED);
 
   private long knownSequence;
   private boolean hasRead;
@@ -231,7 +231,7 @@ public final class RowFinder {
 
     /** A guest gives contacts only for orders. They go when the guest's last order has gone. */
     private long contactOf(String person) throws CommittedState.Outdated {
-      if (!person.startsWith(GuestSigner.PREFIX)) {
+      if (!person.startsWith(GuestIdSigner.PREFIX)) {
         return NEVER;
       }
       List<OperationRow> rows = new ArrayList<>();

@@ -1,6 +1,6 @@
 package grapevine.ordering.outbox;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.MemberId;
@@ -33,9 +33,9 @@ final class Selection {
   private final OutboxSettings settings;
 
   /** Since when an entry of a cause is listed here, or since when an action's taker is gone. */
-  private final Map<Listing, Long> sinceMillis = LastUsed.map(REMEMBERED);
+  private final Map<Listing, Long> sinceMillis = LruMaps.map(REMEMBERED);
 
-  private final Map<Listing, Long> askedAtMillis = LastUsed.map(REMEMBERED);
+  private final Map<Listing, Long> askedAtMillis = LruMaps.map(REMEMBERED);
 
   Selection(MemberId me, OutboxSettings settings) {
     this.me = me;

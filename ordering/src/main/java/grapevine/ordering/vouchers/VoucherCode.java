@@ -1,6 +1,6 @@
 package grapevine.ordering.vouchers;
 
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,7 +22,7 @@ public final class VoucherCode {
     return parse(typed)
         .orElseThrow(
             () ->
-                new FieldRefused(
+                new InvalidFieldException(
                     "code", "code must be 3 to 32 letters of A to Z, digits and dashes"));
   }
 }

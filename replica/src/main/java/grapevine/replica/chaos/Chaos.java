@@ -27,7 +27,7 @@ public final class Chaos {
   private final ScheduledExecutorService late;
   private final Semaphore latePlaces = new Semaphore(LATE_MAX);
   private final LongAdder dropped = new LongAdder();
-  private volatile ChaosOrder order = ChaosOrder.CALM;
+  private volatile InjectedFaults order = InjectedFaults.CALM;
 
   /**
    * @param halt ends the process; absent if faults are not allowed here
@@ -42,7 +42,7 @@ public final class Chaos {
     return halt.isPresent();
   }
 
-  public ChaosOrder order() {
+  public InjectedFaults order() {
     return order;
   }
 
@@ -52,7 +52,7 @@ public final class Chaos {
   }
 
   /** Sets the faults, if they are allowed here. The caller must then call {@link #haltIfKilled}. */
-  public void order(ChaosOrder newOrder) {
+  public void order(InjectedFaults newOrder) {
     if (!isAllowed()) {
       throw new IllegalStateException(name + " was not started with --chaos");
     }
@@ -75,7 +75,7 @@ public final class Chaos {
    * @param peer the peer's name; empty for a front end, whose messages always pass
    */
   public void pass(String peer, List<LinkMessage> messages, Consumer<List<LinkMessage>> next) {
-    ChaosOrder now = order;
+    InjectedFaults now = order;
     if (now.isCalm() || peer.isEmpty()) {
       next.accept(messages);
       return;
@@ -100,7 +100,7 @@ public final class Chaos {
     }
   }
 
-  private static List<LinkMessage> left(ChaosOrder now, String peer, List<LinkMessage> messages) {
+  private static List<LinkMessage> left(InjectedFaults now, String peer, List<LinkMessage> messages) {
     if (now.cut().contains(peer)) {
       return List.of();
     }

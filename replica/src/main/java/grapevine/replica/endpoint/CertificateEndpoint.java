@@ -11,8 +11,8 @@ import java.security.cert.X509Certificate;
  * certificate before, shows who it is.
  */
 public record CertificateEndpoint(CertificateIssuer admin, ClusterTls tls) {
-  void serve(byte[] body, Exchange exchange) {
-    X509Certificate[] shown = CallerRights.certificates(exchange.request());
+  void serve(byte[] body, HttpExchange exchange) {
+    X509Certificate[] shown = EndpointPermissions.certificates(exchange.request());
     if (shown == null) {
       exchange.refuse(403, "ENCRYPTION_REQUIRED", "ask with https, or others read the answer");
     } else if (!admin.canSign()) {

@@ -3,7 +3,7 @@ package grapevine.replica.endpoint;
 import grapevine.common.Json;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.photo.PhotoBlob;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ProcessIdentity;
@@ -12,7 +12,7 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.process.Problem;
-import grapevine.replica.repair.OperationSource;
+import grapevine.replica.repair.OperationRepairSource;
 import grapevine.replica.status.ReportedStatus;
 import java.io.IOException;
 import java.util.List;
@@ -28,14 +28,14 @@ import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 
 /**
  * Serves the replica manager's port: links, status pages and the operator's instructions. {@link
- * CallerRights} decides who may call what. A link is refused before the upgrade to a WebSocket.
+ * EndpointPermissions} decides who may call what. A link is refused before the upgrade to a WebSocket.
  */
 public record HttpEndpoint(
-    CallerRights rights,
-    ClusterLevel level,
+    EndpointPermissions rights,
+    ClusterFeatureLevel level,
     ServerWebSocketContainer container,
     IncomingLinks connections,
-    LinkTraffic traffic,
+    LinkMessageDispatcher traffic,
     ReportedStatus reported,
     Supplier<StatusPage> statusPage,
     Supplier<ProvidersPage> providersPage,
@@ -43,7 +43,7 @@ public record HttpEndpoint(
     SnapshotEndpoint snapshots,
     Supplier<Optional<byte[]>> erasureList,
     PhotoEndpoint photos,
-    OperationSource operations,
+    OperationRepairSource operations,
     MemberEndpoint members,
     CertificateEndpoint certificates,
     LiveViewEndpoint liveView) {
@@ -63,14 +63,14 @@ public record HttpEndpoint(
           Map.entry(CertificateIssuer.PATH, "POST"),
           Map.entry(LiveViewEndpoint.STEPS, "GET"));
 
-  private enum OrderedStatus {
+  private enum StatusOverride {
     ACTIVE,
     OVERLOADED,
     OFFLINE,
     AUTO
   }
 
-  private record StatusOrder(OrderedStatus status) {}
+  private record StatusRequest(StatusOverride status) {}
 
   private record Readiness(boolean ready) {}
 
@@ -79,13 +79,13 @@ public record HttpEndpoint(
       @Override
       public boolean handle(Request request, Response response, Callback callback)
           throws IOException {
-        answer(new Exchange(request, response, callback));
+        answer(new HttpExchange(request, response, callback));
         return true;
       }
     };
   }
 
-  private void answer(Exchange exchange) throws IOException {
+  private void answer(HttpExchange exchange) throws IOException {
     Request request = exchange.request();
     String path = Request.getPathInContext(request);
     String method = methodOf(path, request.getMethod());
@@ -110,18 +110,18 @@ public record HttpEndpoint(
     if (path.startsWith(PhotoBlob.PATH)) {
       return asked.equals("PUT") ? "PUT" : "GET";
     }
-    if (path.startsWith(OperationSource.PATH) || path.startsWith(LiveViewEndpoint.CALLS)) {
+    if (path.startsWith(OperationRepairSource.PATH) || path.startsWith(LiveViewEndpoint.CALLS)) {
       return "GET";
     }
     return METHODS.getOrDefault(path, MemberEndpoint.METHODS.get(path));
   }
 
-  private void serve(String path, Exchange exchange) throws IOException {
+  private void serve(String path, HttpExchange exchange) throws IOException {
     if (path.startsWith(PhotoBlob.PATH)) {
       photos.serve(path, exchange);
       return;
     }
-    if (path.startsWith(OperationSource.PATH)) {
+    if (path.startsWith(OperationRepairSource.PATH)) {
       operation(path, exchange);
       return;
     }
@@ -152,8 +152,8 @@ public record HttpEndpoint(
     }
   }
 
-  private void operation(String path, Exchange exchange) {
-    Optional<byte[]> found = OperationSource.callIdOf(path).flatMap(operations::find);
+  private void operation(String path, HttpExchange exchange) {
+    Optional<byte[]> found = OperationRepairSource.callIdOf(path).flatMap(operations::find);
     if (found.isPresent()) {
       exchange.give("application/octet-stream", found.get());
     } else {
@@ -161,7 +161,7 @@ public record HttpEndpoint(
     }
   }
 
-  private void erasures(Exchange exchange) {
+  private void erasures(HttpExchange exchange) {
     erasureList
         .get()
         .ifPresentOrElse(
@@ -169,7 +169,7 @@ public record HttpEndpoint(
             () -> exchange.refuse(503, "NOT_READY", "the list is being read: try again"));
   }
 
-  private void link(Exchange exchange) {
+  private void link(HttpExchange exchange) {
     Request request = exchange.request();
     if (!connections.hasRoom()) {
       exchange.header(HttpHeader.RETRY_AFTER, 1);
@@ -204,20 +204,20 @@ public record HttpEndpoint(
     }
   }
 
-  private void order(byte[] body, Exchange exchange) {
-    OrderedStatus ordered = Json.read(body, StatusOrder.class).status();
+  private void order(byte[] body, HttpExchange exchange) {
+    StatusOverride ordered = Json.read(body, StatusRequest.class).status();
     if (ordered == null) {
       exchange.refuse(400, "FIELD_INVALID", "give a status: ACTIVE, OVERLOADED, OFFLINE or AUTO");
       return;
     }
     reported.order(
-        ordered == OrderedStatus.AUTO
+        ordered == StatusOverride.AUTO
             ? Optional.empty()
             : Optional.of(ReplicaStatus.valueOf(ordered.name())));
     exchange.give(statusPage.get());
   }
 
-  private void ready(Exchange exchange) {
+  private void ready(HttpExchange exchange) {
     StatusPage page = statusPage.get();
     if (page.starting() || page.status() == ReplicaStatus.OFFLINE) {
       String why = page.starting() ? "it has not heard from its peers yet" : "it is OFFLINE";

@@ -3,10 +3,10 @@ package grapevine.replica.endpoint;
 import grapevine.common.Json;
 import grapevine.protocol.CallId;
 import grapevine.replica.chaos.Chaos;
-import grapevine.replica.chaos.ChaosOrder;
-import grapevine.replica.loop.CallPage;
+import grapevine.replica.chaos.InjectedFaults;
+import grapevine.replica.loop.UpdateProgressPage;
 import grapevine.replica.loop.CallTracer;
-import grapevine.replica.repair.OperationSource;
+import grapevine.replica.repair.OperationRepairSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,13 +22,13 @@ public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
   public static final String STEPS = "/internal/steps";
   private static final long ANSWER_MILLIS_MAX = 1_000;
 
-  void find(String path, Exchange exchange) {
-    Optional<CallId> callId = OperationSource.callIdOf(path);
+  void find(String path, HttpExchange exchange) {
+    Optional<CallId> callId = OperationRepairSource.callIdOf(path);
     if (callId.isEmpty()) {
       exchange.refuse(400, "PARAMETER_INVALID", "the path ends with 32 hexadecimal digits");
       return;
     }
-    Optional<CompletableFuture<CallPage>> found = tracer.find(callId.get());
+    Optional<CompletableFuture<UpdateProgressPage>> found = tracer.find(callId.get());
     if (found.isEmpty()) {
       busy(exchange);
       return;
@@ -47,16 +47,16 @@ public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
                 });
   }
 
-  void steps(Exchange exchange) {
+  void steps(HttpExchange exchange) {
     exchange.give(tracer.steps(name));
   }
 
-  private static void busy(Exchange exchange) {
+  private static void busy(HttpExchange exchange) {
     exchange.header(HttpHeader.RETRY_AFTER, 1);
     exchange.refuse(503, "BUSY", "too much is asked at once, or the disk is full; ask again");
   }
 
-  void order(byte[] body, Exchange exchange) {
+  void order(byte[] body, HttpExchange exchange) {
     if (!chaos.isAllowed()) {
       exchange.refuse(
           403,
@@ -64,7 +64,7 @@ public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
           "this process was not started with --chaos; start it so to break it on purpose");
       return;
     }
-    chaos.order(Json.read(body, ChaosOrder.class));
+    chaos.order(Json.read(body, InjectedFaults.class));
     // If the instruction is to end the process, that happens after the answer is sent.
     exchange.afterwards(chaos::haltIfKilled).give(chaos.order());
   }

@@ -4,7 +4,7 @@ import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.MemberId;
-import grapevine.replica.link.PeerTargets;
+import grapevine.replica.link.PeerAddresses;
 import grapevine.replica.member.MemberAdmin;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -32,8 +32,8 @@ public record MemberEndpoint(MemberAdmin admin) {
   /**
    * @param caller whom the caller's certificate names
    */
-  void serve(String path, Optional<ProcessIdentity> caller, Exchange exchange) throws IOException {
-    MemberAdmin.Answer answer = new HttpAnswer(exchange);
+  void serve(String path, Optional<ProcessIdentity> caller, HttpExchange exchange) throws IOException {
+    MemberAdmin.Responder answer = new HttpResponder(exchange);
     switch (path) {
       case MemberClient.JOIN ->
           exchange.readJson(body -> join(Json.read(body, Join.class), caller, answer));
@@ -43,7 +43,7 @@ public record MemberEndpoint(MemberAdmin admin) {
     }
   }
 
-  private void join(Join asked, Optional<ProcessIdentity> caller, MemberAdmin.Answer answer) {
+  private void join(Join asked, Optional<ProcessIdentity> caller, MemberAdmin.Responder answer) {
     if (caller.filter(one -> isOther(one, asked.name)).isPresent()) {
       answer.refuse(403, "NOT_ALLOWED", caller.get() + " cannot join as " + asked.name);
       return;
@@ -55,7 +55,7 @@ public record MemberEndpoint(MemberAdmin admin) {
       }
       member = new MemberId(asked.name, Long.parseUnsignedLong(asked.incarnation, 16));
       HostPort address = HostPort.parse(String.valueOf(asked.address));
-      if (!member.isKnown() || address.port() == 0 || PeerTargets.isWildcard(address)) {
+      if (!member.isKnown() || address.port() == 0 || PeerAddresses.isWildcard(address)) {
         throw new IllegalArgumentException("an incarnation, and an address that others can reach");
       }
     } catch (IllegalArgumentException e) {
@@ -72,7 +72,7 @@ public record MemberEndpoint(MemberAdmin admin) {
     return caller.role() == ProcessIdentity.Role.REPLICA_MANAGER && !caller.name().equals(name);
   }
 
-  private void retire(Retire asked, MemberAdmin.Answer answer) {
+  private void retire(Retire asked, MemberAdmin.Responder answer) {
     if (asked.name == null) {
       answer.refuse(400, "FIELD_INVALID", "name whom to retire: {\"name\":\"rm3\"}");
     } else if (Boolean.TRUE.equals(asked.frontEnd)) {
@@ -82,7 +82,7 @@ public record MemberEndpoint(MemberAdmin admin) {
     }
   }
 
-  private record HttpAnswer(Exchange exchange) implements MemberAdmin.Answer {
+  private record HttpResponder(HttpExchange exchange) implements MemberAdmin.Responder {
     @Override
     public void give(Object page) {
       exchange.give(page);

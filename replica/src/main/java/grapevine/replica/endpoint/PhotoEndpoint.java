@@ -1,10 +1,10 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.photo.PhotoBlob;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.Scheduler;
-import grapevine.replica.photo.Photos;
+import grapevine.replica.photo.LocalPhotoStore;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -25,17 +25,17 @@ public final class PhotoEndpoint {
   private static final Logger LOG = LoggerFactory.getLogger(PhotoEndpoint.class);
 
   private final String name;
-  private final Photos photos;
-  private final ClusterLevel level;
+  private final LocalPhotoStore photos;
+  private final ClusterFeatureLevel level;
   private final IntSupplier memberCount;
 
   // Each request holds a blob or a list in memory.
-  private final Lane writes;
-  private final Lane reads;
-  private final Lane lists;
+  private final BoundedExecutor writes;
+  private final BoundedExecutor reads;
+  private final BoundedExecutor lists;
 
   /** One thread, and the places of the requests that it serves. */
-  private record Lane(Executor executor, Semaphore places) {}
+  private record BoundedExecutor(Executor executor, Semaphore places) {}
 
   private interface Work {
     void run() throws IOException;
@@ -43,20 +43,20 @@ public final class PhotoEndpoint {
 
   public PhotoEndpoint(
       String name,
-      Photos photos,
-      ClusterLevel level,
+      LocalPhotoStore photos,
+      ClusterFeatureLevel level,
       IntSupplier memberCount,
       Scheduler scheduler) {
     this.name = name;
     this.photos = photos;
     this.level = level;
     this.memberCount = memberCount;
-    writes = new Lane(scheduler.executor("photo-writes"), new Semaphore(16));
-    reads = new Lane(scheduler.executor("photo-reads"), new Semaphore(32));
-    lists = new Lane(scheduler.executor("photo-lists"), new Semaphore(4));
+    writes = new BoundedExecutor(scheduler.executor("photo-writes"), new Semaphore(16));
+    reads = new BoundedExecutor(scheduler.executor("photo-reads"), new Semaphore(32));
+    lists = new BoundedExecutor(scheduler.executor("photo-lists"), new Semaphore(4));
   }
 
-  void serve(String path, Exchange exchange) {
+  void serve(String path, HttpExchange exchange) {
     String hash = path.substring(PhotoBlob.PATH.length());
     if (exchange.request().getMethod().equals("GET") && hash.isEmpty()) {
       admit(lists, exchange, admitted -> run(lists, admitted, () -> admitted.give(photos.list())));
@@ -74,7 +74,7 @@ public final class PhotoEndpoint {
     }
   }
 
-  private static void admit(Lane lane, Exchange exchange, Consumer<Exchange> then) {
+  private static void admit(BoundedExecutor lane, HttpExchange exchange, Consumer<HttpExchange> then) {
     if (lane.places.tryAcquire()) {
       exchange.request().addIdleTimeoutListener(silence -> false);
       then.accept(exchange.afterwards(lane.places::release));
@@ -84,7 +84,7 @@ public final class PhotoEndpoint {
     }
   }
 
-  private static void run(Lane lane, Exchange exchange, Work work) {
+  private static void run(BoundedExecutor lane, HttpExchange exchange, Work work) {
     lane.executor.execute(
         () -> {
           try {
@@ -96,7 +96,7 @@ public final class PhotoEndpoint {
         });
   }
 
-  private void read(String hash, Exchange exchange) {
+  private void read(String hash, HttpExchange exchange) {
     photos
         .read(hash)
         .ifPresentOrElse(
@@ -104,7 +104,7 @@ public final class PhotoEndpoint {
             () -> exchange.refuse(404, "PHOTO_UNKNOWN", "no intact copy of this photo is here"));
   }
 
-  private void receive(String hash, Exchange exchange) {
+  private void receive(String hash, HttpExchange exchange) {
     Content.Source.asByteArrayAsync(
         exchange.request(),
         PhotoBlob.BYTES_MAX,
@@ -114,13 +114,13 @@ public final class PhotoEndpoint {
             failure -> exchange.refuse(400, "BODY_INVALID", "the photo has not arrived whole")));
   }
 
-  private void store(String hash, byte[] blob, Exchange exchange) throws IOException {
+  private void store(String hash, byte[] blob, HttpExchange exchange) throws IOException {
     if (!PhotoBlob.hash(blob).equals(hash)) {
       exchange.refuse(400, "BODY_INVALID", "these bytes have another hash");
       return;
     }
     switch (photos.store(hash, blob)) {
-      case STORED -> exchange.give(new PhotoBlob.Stored(name, memberCount.getAsInt()));
+      case STORED -> exchange.give(new PhotoBlob.UploadReceipt(name, memberCount.getAsInt()));
       case NO_ROOM -> exchange.refuse(507, "DISK_FULL", "the room that is left is kept for orders");
       case LEAVING -> exchange.refuse(503, "LEAVING", "this member is leaving the cluster");
     }

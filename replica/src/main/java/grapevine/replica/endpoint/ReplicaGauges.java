@@ -5,14 +5,14 @@ import grapevine.database.ReplicaDatabase;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
-import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.CoreView;
-import grapevine.replica.input.DiskSpace;
+import grapevine.replica.forced.ForcedLogLifecycle;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.QueryReaders;
-import grapevine.replica.photo.Photos;
+import grapevine.replica.photo.LocalPhotoStore;
 import grapevine.replica.status.ReportedStatus;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * about 50 ms old at most.
  */
 public record ReplicaGauges(ProcessMetrics metrics) {
-  public void core(CoreView view) {
+  public void core(PublishedCoreState view) {
     report(view, "grapevine.log.records", "records in the log", ReplicaReport::logLength);
     report(view, "grapevine.held.updates", "updates held back", ReplicaReport::heldUpdates);
     report(view, "grapevine.held.queries", "queries held back", ReplicaReport::heldQueries);
@@ -66,7 +66,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
   }
 
   public void links(
-      ReportedStatus reported, IncomingLinks connections, PeerLinks peers, CoreView view) {
+      ReportedStatus reported, IncomingLinks connections, PeerLinks peers, PublishedCoreState view) {
     metrics.gauge(
         "grapevine.status",
         "what front ends are told: 0 ACTIVE, 1 OVERLOADED, 2 OFFLINE",
@@ -77,7 +77,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
   }
 
   // The gauges of a peer that is no longer dialled remain, and show 0 or NaN.
-  private void peer(String name, PeerLinks peers, CoreView view) {
+  private void peer(String name, PeerLinks peers, PublishedCoreState view) {
     peer(
         name,
         "grapevine.peer.link.up",
@@ -100,7 +100,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
         () -> lag(peers, name, view.report()));
   }
 
-  public void forced(ForcedHost forced) {
+  public void forced(ForcedLogLifecycle forced) {
     metrics.gauge(
         "grapevine.majority",
         "1 while a majority orders forced updates",
@@ -117,7 +117,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
     metrics.gauge("grapevine.database.bytes", bytes, database::walBytes, "file", "wal");
   }
 
-  public void photos(Photos photos) {
+  public void photos(LocalPhotoStore photos) {
     metrics.gauge("grapevine.photos.stored", "photos on this disk", photos::heldCount);
     metrics.gauge(
         "grapevine.photos.missing",
@@ -125,7 +125,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
         photos::missingCount);
   }
 
-  public void disk(DiskSpace space) {
+  public void disk(DiskSpaceMonitor space) {
     metrics.gauge(
         "grapevine.disk.full",
         "1 while updates are refused because there is too little room on the disk",
@@ -133,7 +133,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
   }
 
   private void report(
-      CoreView view, String name, String meaning, Function<ReplicaReport, Number> read) {
+      PublishedCoreState view, String name, String meaning, Function<ReplicaReport, Number> read) {
     metrics.gauge(name, meaning, () -> read.apply(view.report()));
   }
 

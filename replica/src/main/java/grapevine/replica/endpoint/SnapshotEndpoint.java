@@ -33,14 +33,14 @@ public final class SnapshotEndpoint {
     this.store = store;
   }
 
-  void serve(Exchange exchange) {
+  void serve(HttpExchange exchange) {
     if (!places.tryAcquire()) {
       exchange.header(HttpHeader.RETRY_AFTER, 5);
       exchange.refuse(503, "TOO_MANY_SNAPSHOTS", "others are downloading: try again later");
       return;
     }
     Request request = exchange.request();
-    Exchange ended = exchange.afterwards(places::release);
+    HttpExchange ended = exchange.afterwards(places::release);
     // The connection is idle while the copy is made, and must not time out.
     request.addIdleTimeoutListener(silence -> false);
     Optional<SnapshotStore.Snapshot> begun = begun(request);
@@ -71,7 +71,7 @@ public final class SnapshotEndpoint {
     return rest.matches() ? Long.parseLong(rest.group(1)) : 0;
   }
 
-  private static void send(SnapshotStore.Snapshot snapshot, long offset, Exchange exchange) {
+  private static void send(SnapshotStore.Snapshot snapshot, long offset, HttpExchange exchange) {
     Response response = exchange.response();
     long bytes = snapshot.bytes();
     exchange.header(HttpHeader.ETAG, "\"" + snapshot.sha256() + "\"");
@@ -98,8 +98,8 @@ public final class SnapshotEndpoint {
         exchange.callback());
   }
 
-  private static void refuse(Throwable failure, Exchange exchange) {
-    if (failure instanceof SnapshotStore.NoRoom) {
+  private static void refuse(Throwable failure, HttpExchange exchange) {
+    if (failure instanceof SnapshotStore.NoSpaceException) {
       exchange.refuse(507, "DISK_FULL", failure.getMessage());
     } else {
       LOG.warn("no snapshot could be made", failure);

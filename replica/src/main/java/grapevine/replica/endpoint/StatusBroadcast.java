@@ -3,15 +3,15 @@ package grapevine.replica.endpoint;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
 import grapevine.protocol.ReplicaStatus;
-import grapevine.replica.input.CoreView;
-import grapevine.replica.input.DiskSpace;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.loop.QueryReaders;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.status.ReportedStatus;
-import grapevine.replica.status.StatusGauge;
+import grapevine.replica.status.OverloadDetector;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -27,10 +27,10 @@ public final class StatusBroadcast {
   private static final long SIMULATE_MILLIS = 1000;
 
   private final InputQueue queue;
-  private final StatusGauge gauge;
+  private final OverloadDetector gauge;
   private final QueryReaders readers;
-  private final DiskSpace space;
-  private final CoreView view;
+  private final DiskSpaceMonitor space;
+  private final PublishedCoreState view;
   private final BooleanSupplier isPreparing;
   private final FrontEndDirectory frontEnds;
   private final IncomingLinks connections;
@@ -44,10 +44,10 @@ public final class StatusBroadcast {
   public StatusBroadcast(
       ReplicaConfiguration configuration,
       InputQueue queue,
-      StatusGauge gauge,
+      OverloadDetector gauge,
       QueryReaders readers,
-      DiskSpace space,
-      CoreView view,
+      DiskSpaceMonitor space,
+      PublishedCoreState view,
       BooleanSupplier isPreparing,
       FrontEndDirectory frontEnds,
       IncomingLinks connections,
@@ -91,7 +91,7 @@ public final class StatusBroadcast {
   // Updates wait for the event loop, and queries also wait for the readers. The worst status
   // counts.
   private ReplicaStatus measure(long nowNanos) {
-    if (isPreparing.getAsBoolean() || !CoreView.isActive(view.report())) {
+    if (isPreparing.getAsBoolean() || !PublishedCoreState.isActive(view.report())) {
       return ReplicaStatus.OFFLINE; // It would refuse every call.
     }
     ReplicaStatus ofLoop = gauge.measure(nowNanos, queue.oldestWaitNanos());

@@ -6,8 +6,8 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.chaos.Chaos;
-import grapevine.replica.chaos.ChaosOrder;
-import grapevine.replica.input.CoreView;
+import grapevine.replica.chaos.InjectedFaults;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.IncomingLinks;
@@ -58,11 +58,11 @@ public record StatusPage(
     int links,
     List<PeerLinks.PeerState> peers,
     long executed,
-    ReplicaMetrics.Answered callsAnswered,
+    ReplicaMetrics.AnsweredCalls callsAnswered,
     Long p95Micros,
     Map<String, Long> callsOfFrontEnds,
     List<HeldEntry> held,
-    ChaosOrder chaos,
+    InjectedFaults chaos,
     long chaosDropped) {
 
   /**
@@ -79,7 +79,7 @@ public record StatusPage(
   record AwaitedEntry(String component, long wanted, long here, boolean alternative) {}
 
   public static StatusPage of(
-      CoreView view,
+      PublishedCoreState view,
       ReportedStatus reported,
       InputQueue queue,
       ReplicaMetrics metrics,

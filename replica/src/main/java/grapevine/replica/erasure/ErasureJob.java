@@ -16,8 +16,8 @@ import grapevine.ordering.state.Fact;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
-import grapevine.replica.input.OwnUpdates;
-import grapevine.replica.input.Wakeups;
+import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.replica.input.JobWakeups;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class ErasureJob {
 
   private final MemberId me;
   private final Supplier<List<MemberId>> there;
-  private final OwnUpdates updates;
+  private final InternalUpdateSubmitter updates;
   private final CommittedStates states;
   private final IntSupplier unwritten;
   private final PurgeJob purge;
@@ -77,7 +77,7 @@ public final class ErasureJob {
       HostClock clock) {
     this.me = me;
     this.there = there;
-    this.updates = new OwnUpdates(queue);
+    this.updates = new InternalUpdateSubmitter(queue);
     this.states = states;
     this.unwritten = unwritten;
     this.purge = purge;
@@ -89,7 +89,7 @@ public final class ErasureJob {
     finder.resume(agesFile.read());
   }
 
-  public void start(Scheduler scheduler, Wakeups wakeups) {
+  public void start(Scheduler scheduler, JobWakeups wakeups) {
     purge.start(scheduler);
     Runnable wake = scheduler.pace("erasure", Duration.ZERO, this::look);
     for (long key : List.of(Subjects.of(Erasure.ALL), Fact.callId(SettingsFact.KEY).high())) {

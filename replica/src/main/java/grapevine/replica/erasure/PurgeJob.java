@@ -2,11 +2,11 @@ package grapevine.replica.erasure;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.database.DiskRoom;
+import grapevine.database.DiskFullCheck;
 import grapevine.database.ReplicaDatabase;
-import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.DiskSpace;
-import grapevine.replica.member.RetiredData;
+import grapevine.replica.forced.ForcedLogLifecycle;
+import grapevine.replica.input.DiskSpaceMonitor;
+import grapevine.replica.member.RetiredMemberFiles;
 import grapevine.replica.repair.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,16 +42,16 @@ public final class PurgeJob {
 
   private static final Logger LOG = LoggerFactory.getLogger(PurgeJob.class);
 
-  private record Due(long turn, long forcedIndex) {}
+  private record PurgeTarget(long turn, long forcedIndex) {}
 
   private final Path data;
-  private final ForcedHost forced;
+  private final ForcedLogLifecycle forced;
   private final ReplicaDatabase database;
-  private final DiskSpace space;
+  private final DiskSpaceMonitor space;
   private final SnapshotStore snapshots;
   private final HostClock clock;
 
-  private volatile Due wanted = new Due(0, 0);
+  private volatile PurgeTarget wanted = new PurgeTarget(0, 0);
   private volatile long done;
   private volatile Runnable wake;
   private volatile Runnable wakeWriteback;
@@ -59,14 +59,14 @@ public final class PurgeJob {
   // Otherwise the job is working, or in a pause that a new erasure must not end.
   private volatile boolean isIdle;
   // Null between purges.
-  private Due begun;
+  private PurgeTarget begun;
   private long saidNanos;
 
   public PurgeJob(
       Path data,
-      ForcedHost forced,
+      ForcedLogLifecycle forced,
       ReplicaDatabase database,
-      DiskSpace space,
+      DiskSpaceMonitor space,
       SnapshotStore snapshots,
       HostClock clock) {
     this.data = data;
@@ -89,7 +89,7 @@ public final class PurgeJob {
    */
   void want(long turn, long forcedIndex) {
     if (turn > wanted.turn()) {
-      wanted = new Due(turn, forcedIndex);
+      wanted = new PurgeTarget(turn, forcedIndex);
       if (isIdle) {
         wake.run();
       }
@@ -138,7 +138,7 @@ public final class PurgeJob {
   }
 
   private Optional<String> obstacle() throws IOException {
-    List<Path> retired = RetiredData.in(data);
+    List<Path> retired = RetiredMemberFiles.in(data);
     if (!retired.isEmpty()) {
       return Optional.of(
           retired.get(0)
@@ -180,7 +180,7 @@ public final class PurgeJob {
   }
 
   private void sayFailure(Throwable e) {
-    if (DiskRoom.isMissingFor(e)) {
+    if (DiskFullCheck.isMissingFor(e)) {
       LOG.error(
           "an erasure waits for room in {}, and goes on by itself when there is some: {}",
           data,

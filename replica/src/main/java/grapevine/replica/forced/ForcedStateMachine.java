@@ -62,7 +62,7 @@ final class ForcedStateMachine extends BaseStateMachine {
   }
 
   private final Path directory;
-  private final ForcedSettings settings;
+  private final ForcedLogSettings settings;
   private final Events events;
   private final AtomicLong durable;
 
@@ -78,7 +78,7 @@ final class ForcedStateMachine extends BaseStateMachine {
   /**
    * @param appliedIndex up to this index, the database already holds the results of the commands
    */
-  ForcedStateMachine(Path directory, ForcedSettings settings, long appliedIndex, Events events) {
+  ForcedStateMachine(Path directory, ForcedLogSettings settings, long appliedIndex, Events events) {
     this.directory = directory;
     this.settings = settings;
     this.durable = new AtomicLong(appliedIndex);

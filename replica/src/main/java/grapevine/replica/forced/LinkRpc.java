@@ -24,34 +24,34 @@ record LinkRpc(RpcType type, RpcClient rpcClient) implements RaftServerRpc {
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
     return RequestVoteReplyProto.parseFrom(
-        ask(ForcedMessage.Kind.VOTE, request.getServerRequest(), request));
+        ask(ForcedLogMessage.Kind.VOTE, request.getServerRequest(), request));
   }
 
   @Override
   public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
       throws IOException {
     return AppendEntriesReplyProto.parseFrom(
-        ask(ForcedMessage.Kind.APPEND, request.getServerRequest(), request));
+        ask(ForcedLogMessage.Kind.APPEND, request.getServerRequest(), request));
   }
 
   @Override
   public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
       throws IOException {
     return InstallSnapshotReplyProto.parseFrom(
-        ask(ForcedMessage.Kind.INSTALL, request.getServerRequest(), request));
+        ask(ForcedLogMessage.Kind.INSTALL, request.getServerRequest(), request));
   }
 
   @Override
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
       throws IOException {
     return StartLeaderElectionReplyProto.parseFrom(
-        ask(ForcedMessage.Kind.ELECT, request.getServerRequest(), request));
+        ask(ForcedLogMessage.Kind.ELECT, request.getServerRequest(), request));
   }
 
-  private ByteBuffer ask(ForcedMessage.Kind kind, RaftRpcRequestProto header, MessageLite request)
+  private ByteBuffer ask(ForcedLogMessage.Kind kind, RaftRpcRequestProto header, MessageLite request)
       throws IOException {
     RaftPeerId peer = RaftPeerId.valueOf(header.getReplyId());
-    return rpcClient.ask(Peers.member(peer), kind, request.toByteArray());
+    return rpcClient.ask(RaftPeerIds.member(peer), kind, request.toByteArray());
   }
 
   @Override

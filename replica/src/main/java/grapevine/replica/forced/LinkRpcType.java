@@ -40,7 +40,7 @@ public final class LinkRpcType implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      return new LinkAppender(server, leader, follower);
+      return new LinkLogAppender(server, leader, follower);
     }
   }
 }

@@ -35,13 +35,13 @@ final class LogRepair {
 
   private final Path log;
   private final SnapshotMarker marker;
-  private final Ballot ballot;
+  private final RaftMetadata ballot;
   private final long applied;
 
   private LogRepair(Path log, SnapshotMarker marker, long applied) throws IOException {
     this.log = log;
     this.marker = marker;
-    this.ballot = Ballot.read(log);
+    this.ballot = RaftMetadata.read(log);
     this.applied = applied;
   }
 
@@ -193,7 +193,7 @@ final class LogRepair {
   }
 
   private boolean isNeverAcknowledged(long index, SegmentFile damaged, TornWrite end) {
-    SegmentFile.Claim claim = damaged.claimAt(damaged.damage());
+    SegmentFile.EntryHeader claim = damaged.claimAt(damaged.damage());
     // If this member has moved on to a newer term since, it had time to sync this entry.
     boolean isOld = claim != null && claim.index() == index && claim.term() < ballot.term();
     return damaged.isOpen()

@@ -28,32 +28,32 @@ final class Proposals {
     }
   }
 
-  record Due(Key key, ByteString command) {}
+  record DueProposal(Key key, ByteString command) {}
 
   private static final long BYTES_MAX = 16 << 20;
   private static final int OTHERS_MAX = 4096;
 
-  private static final class Waiting {
+  private static final class WaitingProposal {
     private final ByteString command;
     private final long since;
     private long handedNanos;
     private long handedTo;
     private boolean isHanded;
 
-    Waiting(ByteString command, long since) {
+    WaitingProposal(ByteString command, long since) {
       this.command = command;
       this.since = since;
     }
   }
 
   private final ClientId me;
-  private final ForcedSettings settings;
-  private final Map<Key, Waiting> own = new LinkedHashMap<>();
-  private final Map<Key, Waiting> others = new LinkedHashMap<>();
+  private final ForcedLogSettings settings;
+  private final Map<Key, WaitingProposal> own = new LinkedHashMap<>();
+  private final Map<Key, WaitingProposal> others = new LinkedHashMap<>();
   private long bytes;
   private long numbers;
 
-  Proposals(ClientId me, ForcedSettings settings) {
+  Proposals(ClientId me, ForcedLogSettings settings) {
     this.me = me;
     this.settings = settings;
   }
@@ -67,7 +67,7 @@ final class Proposals {
       return false;
     }
     bytes += command.size();
-    forget(own.put(key, new Waiting(command, now)));
+    forget(own.put(key, new WaitingProposal(command, now)));
     return true;
   }
 
@@ -80,7 +80,7 @@ final class Proposals {
         && bytes + command.size() <= BYTES_MAX
         && !others.containsKey(key)) {
       bytes += command.size();
-      others.put(key, new Waiting(command, now));
+      others.put(key, new WaitingProposal(command, now));
     }
   }
 
@@ -92,7 +92,7 @@ final class Proposals {
 
   /** The library did not accept the proposal, so it is due again at once. */
   synchronized void refused(Key key) {
-    for (Waiting waiting : new Waiting[] {own.get(key), others.get(key)}) {
+    for (WaitingProposal waiting : new WaitingProposal[] {own.get(key), others.get(key)}) {
       if (waiting != null) {
         waiting.isHanded = false;
       }
@@ -105,8 +105,8 @@ final class Proposals {
    * @param leader a number for this leader in this term; 0 for none
    * @param isMe whether this member leads; only a leader submits other members' proposals
    */
-  synchronized List<Due> due(long leader, boolean isMe, long now) {
-    List<Due> due = new ArrayList<>();
+  synchronized List<DueProposal> due(long leader, boolean isMe, long now) {
+    List<DueProposal> due = new ArrayList<>();
     collect(own, leader, now, due);
     collect(others, isMe ? leader : 0, now, due);
     return due;
@@ -120,11 +120,11 @@ final class Proposals {
     return own.size();
   }
 
-  private void collect(Map<Key, Waiting> from, long leader, long now, List<Due> due) {
-    Iterator<Map.Entry<Key, Waiting>> all = from.entrySet().iterator();
+  private void collect(Map<Key, WaitingProposal> from, long leader, long now, List<DueProposal> due) {
+    Iterator<Map.Entry<Key, WaitingProposal>> all = from.entrySet().iterator();
     while (all.hasNext()) {
-      Map.Entry<Key, Waiting> entry = all.next();
-      Waiting waiting = entry.getValue();
+      Map.Entry<Key, WaitingProposal> entry = all.next();
+      WaitingProposal waiting = entry.getValue();
       boolean isOld =
           now - waiting.since > settings.proposalLife().toNanos()
               || ((waiting.handedTo == 0 || from == others)
@@ -139,24 +139,24 @@ final class Proposals {
         waiting.isHanded = true;
         waiting.handedTo = leader;
         waiting.handedNanos = now;
-        due.add(new Due(entry.getKey(), waiting.command));
+        due.add(new DueProposal(entry.getKey(), waiting.command));
       }
     }
   }
 
-  private void forget(Waiting waiting) {
+  private void forget(WaitingProposal waiting) {
     if (waiting != null) {
       bytes -= waiting.command.size();
     }
   }
 
-  static byte[] encode(Due due) {
+  static byte[] encode(DueProposal due) {
     ByteBuffer proposer = due.key().proposer().toByteString().asReadOnlyByteBuffer();
     byte[] body =
         ByteBuffer.allocate(proposer.remaining() + due.command().size())
             .put(proposer)
             .put(due.command().asReadOnlyByteBuffer())
             .array();
-    return ForcedMessage.encode(ForcedMessage.Kind.PROPOSAL, due.key().number(), body);
+    return ForcedLogMessage.encode(ForcedLogMessage.Kind.PROPOSAL, due.key().number(), body);
   }
 }

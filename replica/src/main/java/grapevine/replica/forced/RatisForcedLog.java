@@ -39,12 +39,12 @@ public final class RatisForcedLog implements ForcedLog {
   private final MemberId me;
   private final ClientId proposer = ClientId.valueOf(UUID.randomUUID());
   private final RaftGroupId group;
-  private final ForcedTransport transport;
+  private final ForcedLogTransport transport;
   private final Listener listener;
   private final Proposals proposals;
   private final RpcClient rpcClient;
   private final ForcedStateMachine machine;
-  private final MajorityWatch watch;
+  private final MajorityMonitor watch;
   private final RpcDispatcher dispatcher;
   private final RatisThreads threads;
   private final RaftServer server;
@@ -64,9 +64,9 @@ public final class RatisForcedLog implements ForcedLog {
       MemberId me,
       List<MemberId> initialVoters,
       long appliedIndex,
-      ForcedTransport transport,
+      ForcedLogTransport transport,
       Listener listener,
-      ForcedSettings settings,
+      ForcedLogSettings settings,
       RatisThreads threads)
       throws IOException {
     this.me = me;
@@ -77,13 +77,13 @@ public final class RatisForcedLog implements ForcedLog {
     proposals = new Proposals(proposer, settings);
     rpcClient = new RpcClient(transport, settings.answerWait(), files(directory, settings));
     machine = new ForcedStateMachine(directory, settings, appliedIndex, machineEvents);
-    watch = new MajorityWatch(settings.grace(), this::tellMajority);
+    watch = new MajorityMonitor(settings.grace(), this::tellMajority);
     Parameters parameters = new Parameters();
     parameters.put(LinkRpcType.RPC_CLIENT, rpcClient, RpcClient.class);
     server =
         RaftServer.newBuilder()
-            .setServerId(Peers.id(me))
-            .setGroup(RaftGroup.valueOf(group, Peers.of(initialVoters)))
+            .setServerId(RaftPeerIds.id(me))
+            .setGroup(RaftGroup.valueOf(group, RaftPeerIds.of(initialVoters)))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachine(machine)
             .setProperties(RatisProperties.of(settings, directory))
@@ -124,15 +124,15 @@ public final class RatisForcedLog implements ForcedLog {
       List<MemberId> initialVoters,
       boolean isFounding,
       long appliedIndex,
-      ForcedTransport transport,
+      ForcedLogTransport transport,
       Listener listener,
-      ForcedSettings settings)
+      ForcedLogSettings settings)
       throws IOException {
     if (isFounding && !initialVoters.contains(me)) {
       throw new IllegalArgumentException(me + " is none of those that found the log");
     }
     boolean isLogNeeded = isFounding && appliedIndex >= 0;
-    LogOwner.take(directory, me, isLogNeeded);
+    LogOwnerFile.take(directory, me, isLogNeeded);
     mend(directory, settings, appliedIndex, isLogNeeded);
     List<MemberId> founders = isFounding ? initialVoters : List.of();
     RatisThreads threads = new RatisThreads(me.name() + "-forced");
@@ -159,7 +159,7 @@ public final class RatisForcedLog implements ForcedLog {
   }
 
   private static void mend(
-      Path directory, ForcedSettings settings, long appliedIndex, boolean isNeeded)
+      Path directory, ForcedLogSettings settings, long appliedIndex, boolean isNeeded)
       throws IOException {
     try {
       LogRepair.mend(directory, files(directory, settings), appliedIndex, isNeeded);
@@ -170,7 +170,7 @@ public final class RatisForcedLog implements ForcedLog {
   }
 
   /** Where the library keeps the log and the votes of a group. */
-  private static Path files(Path directory, ForcedSettings settings) {
+  private static Path files(Path directory, ForcedLogSettings settings) {
     return directory.resolve(settings.group().toString()).resolve("current");
   }
 
@@ -185,7 +185,7 @@ public final class RatisForcedLog implements ForcedLog {
   }
 
   private boolean propose(Proposals.Key key, byte[] command) {
-    if (command.length > ForcedSettings.COMMAND_BYTES_MAX) {
+    if (command.length > ForcedLogSettings.COMMAND_BYTES_MAX) {
       throw new IllegalArgumentException("a command of " + command.length + " bytes");
     }
     if (isClosed
@@ -250,7 +250,7 @@ public final class RatisForcedLog implements ForcedLog {
   /** The current voters, as far as this member knows. */
   List<MemberId> currentVoters() {
     return division.getRaftConf().getCurrentPeers().stream()
-        .map(peer -> Peers.member(peer.getId()))
+        .map(peer -> RaftPeerIds.member(peer.getId()))
         .toList();
   }
 
@@ -292,7 +292,7 @@ public final class RatisForcedLog implements ForcedLog {
         handOn(now);
         checkAlive(now);
         RaftPeerId led = division.getInfo().getLeaderId();
-        leader = led == null ? null : Peers.member(led);
+        leader = led == null ? null : RaftPeerIds.member(led);
         if (!watch.look(division, now)) {
           voters.stepDown();
         }
@@ -318,16 +318,16 @@ public final class RatisForcedLog implements ForcedLog {
     boolean isMe = division.getInfo().isLeaderReady();
     boolean isKnown = isMe || (leader != null && !leader.equals(division.getId()));
     long number = isKnown ? division.getInfo().getCurrentTerm() + 1 : 0;
-    for (Proposals.Due due : proposals.due(number, isMe, now)) {
+    for (Proposals.DueProposal due : proposals.due(number, isMe, now)) {
       if (isMe) {
         submit(due);
       } else {
-        transport.send(Peers.member(leader), Proposals.encode(due));
+        transport.send(RaftPeerIds.member(leader), Proposals.encode(due));
       }
     }
   }
 
-  private void submit(Proposals.Due due) throws IOException {
+  private void submit(Proposals.DueProposal due) throws IOException {
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(due.key().proposer())

@@ -16,7 +16,7 @@ final class RatisProperties {
 
   private RatisProperties() {}
 
-  static RaftProperties of(ForcedSettings settings, Path directory) {
+  static RaftProperties of(ForcedLogSettings settings, Path directory) {
     RaftProperties properties = new RaftProperties();
     properties.set(RaftConfigKeys.Rpc.TYPE_KEY, LinkRpcType.class.getName());
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
@@ -29,7 +29,7 @@ final class RatisProperties {
     return properties;
   }
 
-  private static void setTimes(RaftProperties properties, ForcedSettings settings) {
+  private static void setTimes(RaftProperties properties, ForcedLogSettings settings) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, time(settings.electionMin()));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, time(settings.electionMax()));
     Duration first = settings.firstElection();
@@ -44,7 +44,7 @@ final class RatisProperties {
     RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
   }
 
-  private static void setLog(RaftProperties properties, ForcedSettings settings) {
+  private static void setLog(RaftProperties properties, ForcedLogSettings settings) {
     SizeInBytes segment = SizeInBytes.valueOf(settings.segmentBytes());
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, segment);
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, segment);

@@ -21,36 +21,36 @@ import java.util.concurrent.atomic.AtomicLong;
  * threads: one for each peer, and those for votes.
  */
 final class RpcClient {
-  private record Waiting(MemberId peer, CompletableFuture<ByteBuffer> answer) {}
+  private record PendingRequest(MemberId peer, CompletableFuture<ByteBuffer> answer) {}
 
-  private final ForcedTransport transport;
+  private final ForcedLogTransport transport;
   private final Duration patience;
   private final Path votes;
   private final AtomicLong numbers = new AtomicLong();
-  private final ConcurrentHashMap<Long, Waiting> waiting = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Long, PendingRequest> waiting = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
   /**
    * @param votes the directory where the library keeps what this member has voted
    */
-  RpcClient(ForcedTransport transport, Duration patience, Path votes) {
+  RpcClient(ForcedLogTransport transport, Duration patience, Path votes) {
     this.votes = votes;
     this.transport = transport;
     this.patience = patience;
   }
 
-  ByteBuffer ask(MemberId peer, ForcedMessage.Kind kind, byte[] request) throws IOException {
+  ByteBuffer ask(MemberId peer, ForcedLogMessage.Kind kind, byte[] request) throws IOException {
     long number = numbers.incrementAndGet();
     CompletableFuture<ByteBuffer> answer = new CompletableFuture<>();
-    waiting.put(number, new Waiting(peer, answer));
+    waiting.put(number, new PendingRequest(peer, answer));
     try {
       if (isClosed) {
         throw new IOException("closed");
       }
-      if (kind == ForcedMessage.Kind.VOTE) {
+      if (kind == ForcedLogMessage.Kind.VOTE) {
         keepVote();
       }
-      transport.send(peer, ForcedMessage.encode(kind, number, request));
+      transport.send(peer, ForcedLogMessage.encode(kind, number, request));
       return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       InterruptedIOException interrupted = new InterruptedIOException("while waiting for " + peer);
@@ -75,12 +75,12 @@ final class RpcClient {
   }
 
   /** Ignores an answer if nobody waits for it any more, or if it comes from the wrong peer. */
-  void answered(MemberId from, ForcedMessage message) {
-    Waiting asked = waiting.get(message.number());
+  void answered(MemberId from, ForcedLogMessage message) {
+    PendingRequest asked = waiting.get(message.number());
     if (asked == null || !asked.peer.equals(from)) {
       return;
     }
-    if (message.kind() == ForcedMessage.Kind.ANSWER) {
+    if (message.kind() == ForcedLogMessage.Kind.ANSWER) {
       asked.answer.complete(message.body());
     } else {
       String reason = StandardCharsets.UTF_8.decode(message.body()).toString();

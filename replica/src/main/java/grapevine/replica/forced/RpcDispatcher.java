@@ -40,9 +40,9 @@ final class RpcDispatcher {
 
   private final RaftServer server;
   private final RpcClient rpcClient;
-  private final ForcedTransport transport;
+  private final ForcedLogTransport transport;
   private final Proposals proposals;
-  private final MajorityWatch watch;
+  private final MajorityMonitor watch;
   private final Runnable onProposal;
   private final ThreadPoolExecutor threads;
 
@@ -50,9 +50,9 @@ final class RpcDispatcher {
       MemberId me,
       RaftServer server,
       RpcClient rpcClient,
-      ForcedTransport transport,
+      ForcedLogTransport transport,
       Proposals proposals,
-      MajorityWatch watch,
+      MajorityMonitor watch,
       Runnable onProposal) {
     this.server = server;
     this.rpcClient = rpcClient;
@@ -78,7 +78,7 @@ final class RpcDispatcher {
 
   void received(MemberId from, byte[] bytes) {
     try {
-      ForcedMessage message = ForcedMessage.decode(bytes);
+      ForcedLogMessage message = ForcedLogMessage.decode(bytes);
       switch (message.kind()) {
         case ANSWER, FAILURE -> rpcClient.answered(from, message);
         case PROPOSAL -> adopt(message);
@@ -91,9 +91,9 @@ final class RpcDispatcher {
     }
   }
 
-  private void adopt(ForcedMessage message) {
+  private void adopt(ForcedLogMessage message) {
     int length = message.body().remaining() - CLIENT_ID_BYTES;
-    if (length < 0 || length > ForcedSettings.COMMAND_BYTES_MAX) {
+    if (length < 0 || length > ForcedLogSettings.COMMAND_BYTES_MAX) {
       throw new IllegalArgumentException("a proposal of " + length + " bytes");
     }
     byte[] proposer = new byte[CLIENT_ID_BYTES];
@@ -104,7 +104,7 @@ final class RpcDispatcher {
     onProposal.run();
   }
 
-  private void serve(MemberId from, ForcedMessage message) {
+  private void serve(MemberId from, ForcedLogMessage message) {
     try {
       switch (message.kind()) {
         case VOTE -> {
@@ -141,7 +141,7 @@ final class RpcDispatcher {
   /**
    * The thread that has synced the entries sends the answer, so no thread here waits for the disk.
    */
-  private void append(MemberId from, ForcedMessage message) throws IOException {
+  private void append(MemberId from, ForcedLogMessage message) throws IOException {
     AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(message.body());
     check(from, request.getServerRequest());
     CompletableFuture<?> unused =
@@ -151,7 +151,7 @@ final class RpcDispatcher {
   }
 
   private void appended(
-      MemberId from, ForcedMessage message, AppendEntriesReplyProto reply, Throwable failure) {
+      MemberId from, ForcedLogMessage message, AppendEntriesReplyProto reply, Throwable failure) {
     if (failure != null) {
       refuse(from, message, failure);
       return;
@@ -162,18 +162,18 @@ final class RpcDispatcher {
     answer(from, message, reply);
   }
 
-  private void answer(MemberId to, ForcedMessage request, MessageLite reply) {
+  private void answer(MemberId to, ForcedLogMessage request, MessageLite reply) {
     transport.send(
-        to, ForcedMessage.encode(ForcedMessage.Kind.ANSWER, request.number(), reply.toByteArray()));
+        to, ForcedLogMessage.encode(ForcedLogMessage.Kind.ANSWER, request.number(), reply.toByteArray()));
   }
 
-  private void refuse(MemberId to, ForcedMessage request, Throwable failure) {
+  private void refuse(MemberId to, ForcedLogMessage request, Throwable failure) {
     LOG.debug("{} of {}: {}", request.kind(), to, failure.toString());
     byte[] reason = failure.toString().getBytes(StandardCharsets.UTF_8);
     transport.send(
         to,
-        ForcedMessage.encode(
-            ForcedMessage.Kind.FAILURE,
+        ForcedLogMessage.encode(
+            ForcedLogMessage.Kind.FAILURE,
             request.number(),
             reason.length > 1000 ? Arrays.copyOf(reason, 1000) : reason));
   }

@@ -34,7 +34,7 @@ final class SegmentFile {
   record Entry(long index, long term, int begin, int end) {}
 
   /** What the bytes of an entry say, even if its checksum is wrong. */
-  record Claim(long index, long term, int bodyBegin, int bodyEnd) {}
+  record EntryHeader(long index, long term, int bodyBegin, int bodyEnd) {}
 
   private final Path path;
   private final boolean isOpen;
@@ -179,7 +179,7 @@ final class SegmentFile {
   }
 
   private Entry entryAt(int at) {
-    Claim claim = claimAt(at);
+    EntryHeader claim = claimAt(at);
     if (claim == null || claim.bodyEnd() + CHECKSUM_BYTES > bytes.length) {
       return null;
     }
@@ -193,12 +193,12 @@ final class SegmentFile {
   }
 
   /** Null if no entry can begin here. */
-  Claim claimAt(int at) {
+  EntryHeader claimAt(int at) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     buffer.position(at);
     long length = varint(buffer);
     int bodyBegin = buffer.position();
-    if (length <= 0 || length > ForcedSettings.MESSAGE_BYTES_MAX || !isNext(buffer, TERM_TAG)) {
+    if (length <= 0 || length > ForcedLogSettings.MESSAGE_BYTES_MAX || !isNext(buffer, TERM_TAG)) {
       return null;
     }
     long term = varint(buffer);
@@ -206,7 +206,7 @@ final class SegmentFile {
     long index = isNext(buffer, INDEX_TAG) ? varint(buffer) : 0;
     return term <= 0 || index < 0
         ? null
-        : new Claim(index, term, bodyBegin, bodyBegin + (int) length);
+        : new EntryHeader(index, term, bodyBegin, bodyBegin + (int) length);
   }
 
   private static boolean isNext(ByteBuffer buffer, int tag) {

@@ -38,7 +38,7 @@ final class TornWrite {
 
   /** Whether everything that cannot be read is a single entry. */
   boolean isOne() {
-    SegmentFile.Claim claim = segment.claimAt(begin);
+    SegmentFile.EntryHeader claim = segment.claimAt(begin);
     return (claim != null && end <= claim.bodyEnd() + CHECKSUM_BYTES) || isWholeButForItsLength();
   }
 
@@ -63,7 +63,7 @@ final class TornWrite {
   }
 
   private boolean isCutShort() {
-    SegmentFile.Claim claim = segment.claimAt(begin);
+    SegmentFile.EntryHeader claim = segment.claimAt(begin);
     if (claim == null) {
       // Either only the entry's length was written, or its beginning is damaged.
       return end - begin <= LENGTH_BYTES_MAX;

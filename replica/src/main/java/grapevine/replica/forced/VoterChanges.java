@@ -44,7 +44,7 @@ final class VoterChanges {
 
   void want(List<MemberId> voters) {
     Set<RaftPeerId> ids = new LinkedHashSet<>();
-    voters.forEach(v -> ids.add(Peers.id(v)));
+    voters.forEach(v -> ids.add(RaftPeerIds.id(v)));
     wanted = ids;
   }
 

@@ -13,28 +13,28 @@ public final class FrontEndDirectory {
   static final long FORGOTTEN_NANOS = 5_000_000_000L;
   static final int FRONT_ENDS_MAX = 64;
 
-  private record Heard(FrontEndReport report, ProcessRelease release, long atNanos) {}
+  private record LastReport(FrontEndReport report, ProcessRelease release, long atNanos) {}
 
-  private final TreeMap<String, Heard> heard = new TreeMap<>();
+  private final TreeMap<String, LastReport> heard = new TreeMap<>();
 
   /**
    * @param level the feature level that the front end knows
    */
   public synchronized void hear(FrontEndReport report, int level, long nowNanos) {
-    Heard before = heard.get(report.name());
+    LastReport before = heard.get(report.name());
     if (heard.size() < FRONT_ENDS_MAX || before != null) {
       ProcessRelease release =
           before != null && before.release.level() == level
               ? before.release
               : new ProcessRelease(report.name(), "", level);
-      heard.put(report.name(), new Heard(report, release, nowNanos));
+      heard.put(report.name(), new LastReport(report, release, nowNanos));
     }
   }
 
   /** Stores which release a known front end runs. */
   public synchronized void runs(ProcessRelease release) {
     heard.computeIfPresent(
-        release.process(), (name, before) -> new Heard(before.report, release, before.atNanos));
+        release.process(), (name, before) -> new LastReport(before.report, release, before.atNanos));
   }
 
   /**
@@ -43,12 +43,12 @@ public final class FrontEndDirectory {
    */
   public synchronized List<ProcessRelease> releases(long nowNanos) {
     forgetSilent(nowNanos);
-    return heard.values().stream().map(Heard::release).toList();
+    return heard.values().stream().map(LastReport::release).toList();
   }
 
   public synchronized List<FrontEndReport> current(long nowNanos) {
     forgetSilent(nowNanos);
-    return heard.values().stream().map(Heard::report).toList();
+    return heard.values().stream().map(LastReport::report).toList();
   }
 
   private void forgetSilent(long nowNanos) {

@@ -2,7 +2,7 @@ package grapevine.replica.link;
 
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class IncomingLinks {
    * are not encrypted although the level asks for it.
    */
   public void refuseOutdated(ClusterTls tls) {
-    ClusterLevel level = tls.level();
+    ClusterFeatureLevel level = tls.level();
     for (IncomingLink connection : open) {
       if (!level.admits(connection.level())) {
         connection.close(StatusCode.POLICY_VIOLATION, level.refusal(connection.level()));

@@ -56,7 +56,7 @@ public final class PeerLinks implements AutoCloseable {
       long recordsHeard) {}
 
   private final LinkDialler dialler;
-  private final PeerTargets wanted;
+  private final PeerAddresses wanted;
   private final ClusterTls tls;
   private final BiConsumer<String, Boolean> onLink;
   private final Chaos chaos;
@@ -83,7 +83,7 @@ public final class PeerLinks implements AutoCloseable {
     this.clock = clock;
     this.tls = tls;
     this.dialler = new LinkDialler(tls);
-    this.wanted = new PeerTargets(tls.me().name(), configured);
+    this.wanted = new PeerAddresses(tls.me().name(), configured);
     this.onLink = onLink;
     this.chaos = chaos;
     follow(members);

@@ -10,7 +10,7 @@ import grapevine.protocol.Journal;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.ReplicaManager;
 import grapevine.protocol.Value;
-import grapevine.replica.input.CallTable;
+import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.QueuedInput;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,12 +50,12 @@ public final class CallTracer {
   private final List<LogRecord> logged = new ArrayList<>();
   private final List<LogRecord> applied = new ArrayList<>();
   private final StepTracer steps;
-  private final ArrayBlockingQueue<Question> questions = new ArrayBlockingQueue<>(QUESTIONS_MAX);
+  private final ArrayBlockingQueue<ProgressRequest> questions = new ArrayBlockingQueue<>(QUESTIONS_MAX);
 
   private volatile long watchedUntilMillis;
   private volatile boolean isWatched;
 
-  private record Question(CallId callId, CompletableFuture<CallPage> answer) {}
+  private record ProgressRequest(CallId callId, CompletableFuture<UpdateProgressPage> answer) {}
 
   /** A time is null if it was not seen since the start, or was seen too long ago. */
   private record Times(Long receivedAtMillis, Long appliedAtMillis) {}
@@ -93,7 +93,7 @@ public final class CallTracer {
     }
   }
 
-  void answered(CallTable.Origin origin) {
+  void answered(InFlightCalls.Origin origin) {
     if (isWatched) {
       steps.answered(origin.caller().name(), origin.call());
     }
@@ -112,8 +112,8 @@ public final class CallTracer {
   }
 
   /** Can be called on any thread. Empty if too many questions are waiting. */
-  public Optional<CompletableFuture<CallPage>> find(CallId callId) {
-    Question question = new Question(callId, new CompletableFuture<>());
+  public Optional<CompletableFuture<UpdateProgressPage>> find(CallId callId) {
+    ProgressRequest question = new ProgressRequest(callId, new CompletableFuture<>());
     if (!questions.offer(question)) {
       return Optional.empty();
     }
@@ -126,16 +126,16 @@ public final class CallTracer {
    */
   void answer(ReplicaManager core) {
     isWatched = nowMillis() < watchedUntilMillis;
-    for (Question next = questions.poll(); next != null; next = questions.poll()) {
+    for (ProgressRequest next = questions.poll(); next != null; next = questions.poll()) {
       answer(next, core);
     }
   }
 
-  private void answer(Question question, ReplicaManager core) {
+  private void answer(ProgressRequest question, ReplicaManager core) {
     Times seen = times.getOrDefault(question.callId, UNKNOWN);
     try {
-      CallPage page =
-          CallPage.of(
+      UpdateProgressPage page =
+          UpdateProgressPage.of(
               core.report().member().name(),
               core.progressOf(question.callId),
               seen.receivedAtMillis,

@@ -1,6 +1,6 @@
 package grapevine.replica.loop;
 
-import grapevine.common.TurnPace;
+import grapevine.common.LoopPacer;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
 import grapevine.database.DamagedRecordException;
@@ -17,20 +17,20 @@ import grapevine.protocol.ReplicaManager;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReport;
-import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.CallTable;
+import grapevine.replica.forced.ForcedLogLifecycle;
+import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.Caller;
-import grapevine.replica.input.CoreView;
-import grapevine.replica.input.DiskSpace;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.PeerLinks;
-import grapevine.replica.member.MemberChanges;
+import grapevine.replica.member.MembershipListener;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
-import grapevine.replica.process.Stopping;
+import grapevine.replica.process.ShutdownWait;
 import grapevine.replica.status.ReplicaMetrics;
-import grapevine.replica.status.StatusGauge;
+import grapevine.replica.status.OverloadDetector;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,18 +66,18 @@ public final class EventLoop implements AutoCloseable {
   private final ReplicaDatabase database;
   private final GroupCommit groupCommit;
   private final InputQueue queue;
-  private final StatusGauge gauge;
-  private final CoreView view;
+  private final OverloadDetector gauge;
+  private final PublishedCoreState view;
   private final PeerLinks peers;
-  private final MemberChanges members;
-  private final ForcedHost forced;
+  private final MembershipListener members;
+  private final ForcedLogLifecycle forced;
   private final QueryReaders readers;
   private final ReplicaMetrics metrics;
-  private final DiskFullWait diskFull;
+  private final DiskFullHandler diskFull;
   private final Consumer<ReplicaFailure> onFailure;
   private final Thread thread;
   private final HostClock clock;
-  private final CallTable calls = new CallTable();
+  private final InFlightCalls calls = new InFlightCalls();
   private final CallTracer tracer;
   private long forcedIndex;
   // Whether other threads see the core as it is now.
@@ -85,21 +85,21 @@ public final class EventLoop implements AutoCloseable {
   private volatile boolean isStopping;
 
   /** The receivers of the core's effects. */
-  public record Targets(
-      PeerLinks peers, MemberChanges members, ForcedHost forced, QueryReaders readers) {}
+  public record EffectReceivers(
+      PeerLinks peers, MembershipListener members, ForcedLogLifecycle forced, QueryReaders readers) {}
 
   /** Where the loop reports its state. */
   public record Instruments(
-      StatusGauge gauge, CoreView view, ReplicaMetrics metrics, CallTracer tracer) {}
+      OverloadDetector gauge, PublishedCoreState view, ReplicaMetrics metrics, CallTracer tracer) {}
 
   public EventLoop(
       String name,
       ReplicaManager core,
       ReplicaDatabase database,
       InputQueue queue,
-      Targets targets,
+      EffectReceivers targets,
       Instruments instruments,
-      DiskSpace space,
+      DiskSpaceMonitor space,
       HostClock clock,
       Consumer<ReplicaFailure> onFailure) {
     this.clock = clock;
@@ -114,7 +114,7 @@ public final class EventLoop implements AutoCloseable {
     this.forced = targets.forced;
     this.readers = targets.readers;
     this.metrics = instruments.metrics;
-    this.diskFull = new DiskFullWait(database::committedValue, space, readers, metrics, clock);
+    this.diskFull = new DiskFullHandler(database::committedValue, space, readers, metrics, clock);
     this.tracer = instruments.tracer;
     this.onFailure = onFailure;
     this.thread = new Thread(this::run, name + "-loop");
@@ -129,7 +129,7 @@ public final class EventLoop implements AutoCloseable {
   public void close() {
     isStopping = true;
     queue.wake();
-    Stopping.await(thread);
+    ShutdownWait.await(thread);
   }
 
   private void run() {
@@ -166,7 +166,7 @@ public final class EventLoop implements AutoCloseable {
     List<QueuedInput> batch = new ArrayList<>(BATCH_MAX);
     long nextTickNanos = clock.nanos() + QueuedInput.TICK_NANOS;
     long nextReportNanos = clock.nanos();
-    TurnPace pace = new TurnPace();
+    LoopPacer pace = new LoopPacer();
     while (!isStopping) {
       if (diskFull.isOn()) {
         awaitRoom(batch);
@@ -213,7 +213,7 @@ public final class EventLoop implements AutoCloseable {
 
   /** Waits for the next try of the commit, and makes it. */
   private void awaitRoom(List<QueuedInput> batch) throws InterruptedException {
-    long retryNanos = clock.nanos() + DiskFullWait.RETRY_NANOS;
+    long retryNanos = clock.nanos() + DiskFullHandler.RETRY_NANOS;
     while (!isStopping && clock.nanos() - retryNanos < 0) {
       batch.clear();
       queue.takeInto(batch, BATCH_MAX, retryNanos);
@@ -288,14 +288,14 @@ public final class EventLoop implements AutoCloseable {
     Map<String, List<LinkMessage>> gossip = new LinkedHashMap<>();
     for (Effect effect : effects) {
       if (effect instanceof Effect.Reply reply) {
-        CallTable.Origin origin = calls.leave(reply.reply().call());
+        InFlightCalls.Origin origin = calls.leave(reply.reply().call());
         metrics.replied(reply.reply());
         metrics.took(origin);
         tracer.answered(origin);
         ReplicaReply renumbered = reply.reply().withCall(origin.call());
         gather(replies, origin.caller(), new LinkMessage.Reply(renumbered));
       } else if (effect instanceof Effect.Answer answer) {
-        CallTable.Origin origin = calls.leave(answer.call());
+        InFlightCalls.Origin origin = calls.leave(answer.call());
         tracer.answered(origin);
         if (!readers.offer(origin, answer.query())) {
           metrics.countBusy();

@@ -9,11 +9,11 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaStatus;
-import grapevine.replica.input.CallTable;
+import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.Caller;
-import grapevine.replica.process.Stopping;
+import grapevine.replica.process.ShutdownWait;
 import grapevine.replica.status.ReplicaMetrics;
-import grapevine.replica.status.StatusGauge;
+import grapevine.replica.status.OverloadDetector;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,15 +39,15 @@ public final class QueryReaders implements AutoCloseable {
   private static final int PAUSES = 3;
   private static final Logger LOG = LoggerFactory.getLogger(QueryReaders.class);
 
-  private record Waiting(CallTable.Origin origin, Payload query, long sinceNanos) {}
+  private record QueuedQuery(InFlightCalls.Origin origin, Payload query, long sinceNanos) {}
 
-  private final ArrayBlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+  private final ArrayBlockingQueue<QueuedQuery> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
   private final ReplicaMetrics metrics;
   private final long waitNanosMax;
   private final HostClock clock;
   private final List<QueryReader> readers = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
-  private final StatusGauge gauge = new StatusGauge();
+  private final OverloadDetector gauge = new OverloadDetector();
   private volatile Consumer<DamagedRecordException> onDamage = damage -> {};
   private volatile boolean isStopping;
 
@@ -79,14 +79,14 @@ public final class QueryReaders implements AutoCloseable {
   }
 
   /** Returns false if too many queries wait, or the oldest has waited too long. */
-  boolean offer(CallTable.Origin origin, Payload query) {
+  boolean offer(InFlightCalls.Origin origin, Payload query) {
     long nowNanos = clock.nanos();
     return oldestWaitNanos(nowNanos) <= waitNanosMax
-        && waiting.offer(new Waiting(origin, query, nowNanos));
+        && waiting.offer(new QueuedQuery(origin, query, nowNanos));
   }
 
   /** Adds the reply if the answer is remembered, so that no reader has to wake. */
-  boolean recall(CallTable.Origin origin, Payload query, List<LinkMessage> replies) {
+  boolean recall(InFlightCalls.Origin origin, Payload query, List<LinkMessage> replies) {
     // All readers share one memory.
     Optional<QueryResult> known = isStopping ? Optional.empty() : readers.get(0).recall(query);
     known.ifPresent(result -> replies.add(counted(origin, done(origin.call(), result))));
@@ -103,7 +103,7 @@ public final class QueryReaders implements AutoCloseable {
   }
 
   private long oldestWaitNanos(long nowNanos) {
-    Waiting oldest = waiting.peek();
+    QueuedQuery oldest = waiting.peek();
     return oldest == null ? 0 : nowNanos - oldest.sinceNanos;
   }
 
@@ -112,7 +112,7 @@ public final class QueryReaders implements AutoCloseable {
   public void close() {
     isStopping = true;
     threads.forEach(Thread::interrupt);
-    threads.forEach(Stopping::await);
+    threads.forEach(ShutdownWait::await);
   }
 
   /**
@@ -125,11 +125,11 @@ public final class QueryReaders implements AutoCloseable {
 
   private void run(QueryReader reader) {
     try (reader) {
-      List<Waiting> batch = new ArrayList<>();
+      List<QueuedQuery> batch = new ArrayList<>();
       long pauseNanos = 0;
       while (!isStopping) {
         batch.clear();
-        Waiting first = waiting.poll(pauseNanos, TimeUnit.NANOSECONDS);
+        QueuedQuery first = waiting.poll(pauseNanos, TimeUnit.NANOSECONDS);
         if (first == null) {
           pauseNanos = readAhead(reader);
         } else {
@@ -163,9 +163,9 @@ public final class QueryReaders implements AutoCloseable {
     return TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
   }
 
-  private void answer(QueryReader reader, List<Waiting> batch) {
+  private void answer(QueryReader reader, List<QueuedQuery> batch) {
     Map<Caller, List<LinkMessage>> replies = new LinkedHashMap<>();
-    for (Waiting query : batch) {
+    for (QueuedQuery query : batch) {
       QueryReply reply = answer(reader, query);
       replies
           .computeIfAbsent(query.origin.caller(), caller -> new ArrayList<>())
@@ -188,7 +188,7 @@ public final class QueryReaders implements AutoCloseable {
     }
   }
 
-  private QueryReply answer(QueryReader reader, Waiting query) {
+  private QueryReply answer(QueryReader reader, QueuedQuery query) {
     long call = query.origin.call();
     if (query.origin.deadlineNanos() - clock.nanos() <= 0) {
       metrics.countLate();
@@ -219,7 +219,7 @@ public final class QueryReaders implements AutoCloseable {
         result.durability());
   }
 
-  private LinkMessage counted(CallTable.Origin origin, QueryReply reply) {
+  private LinkMessage counted(InFlightCalls.Origin origin, QueryReply reply) {
     metrics.replied(reply);
     metrics.took(origin);
     return new LinkMessage.Reply(reply);

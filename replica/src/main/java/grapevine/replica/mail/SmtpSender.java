@@ -40,7 +40,7 @@ public final class SmtpSender implements MailSender {
 
   @Override
   public Outcome send(Mail mail) {
-    try (TimedSocket socket = new TimedSocket(patience)) {
+    try (DeadlineSocket socket = new DeadlineSocket(patience)) {
       Session session = Session.getInstance(properties(mail, socket));
       SMTPTransport transport = new SMTPTransport(session, null);
       try {
@@ -58,7 +58,7 @@ public final class SmtpSender implements MailSender {
     }
   }
 
-  private Properties properties(Mail mail, TimedSocket socket) {
+  private Properties properties(Mail mail, DeadlineSocket socket) {
     Properties all = new Properties();
     boolean isStartTls = server.security() == MailServer.Security.STARTTLS;
     all.put("mail.smtp.ssl.enable", server.security() == MailServer.Security.TLS);

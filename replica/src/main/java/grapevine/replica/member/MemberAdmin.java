@@ -10,11 +10,11 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.CoreView;
+import grapevine.replica.forced.ForcedLogLifecycle;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.PeerLinks;
-import grapevine.replica.link.PeerTargets;
+import grapevine.replica.link.PeerAddresses;
 import grapevine.replica.photo.PhotoHandOver;
 import grapevine.replica.status.ReportedStatus;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 public final class MemberAdmin {
   /** Receives the answer to a request. Exactly one of the methods is called, once. */
-  public interface Answer {
+  public interface Responder {
     void give(Object page);
 
     void refuse(int status, String code, String detail);
@@ -40,8 +40,8 @@ public final class MemberAdmin {
     /**
      * An answer that takes the next step instead of giving the page, and refuses as this one does.
      */
-    default Answer onPage(Consumer<Object> next) {
-      return new Answer() {
+    default Responder onPage(Consumer<Object> next) {
+      return new Responder() {
         @Override
         public void give(Object page) {
           next.accept(page);
@@ -49,13 +49,13 @@ public final class MemberAdmin {
 
         @Override
         public void refuse(int status, String code, String detail) {
-          Answer.this.refuse(status, code, detail);
+          Responder.this.refuse(status, code, detail);
         }
       };
     }
   }
 
-  private record ShutOut(String name, Member.State state) {}
+  private record RetiredFrontEnd(String name, Member.State state) {}
 
   /** The answer to a request that has timed out, with the reason for the operator. */
   private record Refusal(int status, String code, String detail) {}
@@ -66,14 +66,14 @@ public final class MemberAdmin {
   private static final long LOOK_MILLIS = 20;
   private static final long REPEAT_NANOS = 1_000_000_000;
 
-  private final CoreView view;
+  private final PublishedCoreState view;
   private final InputQueue queue;
-  private final ForcedHost forced;
+  private final ForcedLogLifecycle forced;
   private final PeerLinks peers;
   private final ReportedStatus reported;
-  private final Retirement retirement;
+  private final CertificateRevocation retirement;
   private final PhotoHandOver photos;
-  private final MemberRefusals refusals;
+  private final MembershipErrors refusals;
   private final AtomicInteger waiting = new AtomicInteger();
   private final ScheduledExecutorService executor;
   private final HostClock clock;
@@ -81,12 +81,12 @@ public final class MemberAdmin {
 
   public MemberAdmin(
       Scheduler scheduler,
-      CoreView view,
+      PublishedCoreState view,
       InputQueue queue,
-      ForcedHost forced,
+      ForcedLogLifecycle forced,
       PeerLinks peers,
       ReportedStatus reported,
-      Retirement retirement,
+      CertificateRevocation retirement,
       PhotoHandOver photos) {
     this.view = view;
     this.queue = queue;
@@ -95,7 +95,7 @@ public final class MemberAdmin {
     this.reported = reported;
     this.retirement = retirement;
     this.photos = photos;
-    this.refusals = new MemberRefusals(peers);
+    this.refusals = new MembershipErrors(peers);
     this.executor = scheduler.executor("members");
     this.clock = scheduler.clock();
   }
@@ -109,7 +109,7 @@ public final class MemberAdmin {
     return isLeaving;
   }
 
-  public void join(MemberId member, String address, Answer answer) {
+  public void join(MemberId member, String address, Responder answer) {
     ReplicaReport report = view.report();
     Optional<Member> known = find(member);
     Optional<Member> namesake =
@@ -137,7 +137,7 @@ public final class MemberAdmin {
   }
 
   /** Shuts out a front end that was invited. */
-  public void retireFrontEnd(String name, Answer answer) {
+  public void retireFrontEnd(String name, Responder answer) {
     if (!retirement.isPossible()) {
       answer.refuse(
           409,
@@ -145,11 +145,11 @@ public final class MemberAdmin {
           "some processes run a release that knows no invitations, so nobody was invited");
     } else if (isAllowed(view.report(), answer)) {
       ProcessIdentity frontEnd = ProcessIdentity.frontEnd(name);
-      shutOut(frontEnd, () -> new ShutOut(name, Member.State.RETIRED), answer);
+      shutOut(frontEnd, () -> new RetiredFrontEnd(name, Member.State.RETIRED), answer);
     }
   }
 
-  private void shutOut(ProcessIdentity process, Supplier<Object> page, Answer answer) {
+  private void shutOut(ProcessIdentity process, Supplier<Object> page, Responder answer) {
     long atMillis = clock.millis();
     await(
         () -> retirement.propose(process, atMillis),
@@ -160,13 +160,13 @@ public final class MemberAdmin {
   }
 
   /** Retires a member. If it was invited, its certificate does not count any more either. */
-  public void retire(String name, Answer answer) {
+  public void retire(String name, Responder answer) {
     ReplicaReport report = view.report();
     Optional<Member> last = newest(report, name);
     if (last.isEmpty()) {
       refusals.unknown(report, name, answer);
     } else if (last.get().state() == Member.State.RETIRED) {
-      Answer entered = isShutOutMissing(name) ? thenShutOut(last.get().id(), answer) : answer;
+      Responder entered = isShutOutMissing(name) ? thenShutOut(last.get().id(), answer) : answer;
       entered.give(entry(last.get()));
     } else if (last.get().id().equals(report.member())) {
       answer.refuse(
@@ -193,7 +193,7 @@ public final class MemberAdmin {
         && !retirement.isDone(ProcessIdentity.replicaManager(name), 1);
   }
 
-  private Answer thenShutOut(MemberId id, Answer answer) {
+  private Responder thenShutOut(MemberId id, Responder answer) {
     return answer.onPage(
         page -> shutOut(ProcessIdentity.replicaManager(id.name()), () -> page, answer));
   }
@@ -203,7 +203,7 @@ public final class MemberAdmin {
    * have all its records and photos, and then proposes its own retirement. The answer is sent
    * before that proposal, because a retired replica manager cannot answer.
    */
-  public void leave(Answer answer) {
+  public void leave(Responder answer) {
     ReplicaReport report = view.report();
     Optional<Member> mine = find(report.member());
     if (mine.isEmpty() || isLastActive(report, mine.get())) {
@@ -213,11 +213,11 @@ public final class MemberAdmin {
     }
   }
 
-  private void handOverAndLeave(MemberId me, Answer answer) {
+  private void handOverAndLeave(MemberId me, Responder answer) {
     reported.order(Optional.of(ReplicaStatus.OFFLINE));
     PhotoHandOver.Attempt handOver = photos.begin();
-    Answer thenGo =
-        new Answer() {
+    Responder thenGo =
+        new Responder() {
           @Override
           public void give(Object page) {
             if (handOver.failure().isPresent()) {
@@ -283,8 +283,8 @@ public final class MemberAdmin {
         .toList();
   }
 
-  private boolean isAllowed(ReplicaReport report, Answer answer) {
-    if (!CoreView.isActive(report)) {
+  private boolean isAllowed(ReplicaReport report, Responder answer) {
+    if (!PublishedCoreState.isActive(report)) {
       answer.refuse(503, "NOT_ACTIVE", "this replica manager is no active member: ask another");
       return false;
     }
@@ -309,7 +309,7 @@ public final class MemberAdmin {
   private static Optional<Member> newest(ReplicaReport report, String name) {
     return report.members().stream()
         .filter(member -> member.id().name().equals(name))
-        .reduce(PeerTargets::newer);
+        .reduce(PeerAddresses::newer);
   }
 
   private Object entry(Member member) {
@@ -328,13 +328,13 @@ public final class MemberAdmin {
       Supplier<Optional<Object>> done,
       Supplier<Refusal> late,
       Duration max,
-      Answer answer) {
+      Responder answer) {
     if (waiting.incrementAndGet() > WAITING_MAX) {
       waiting.decrementAndGet();
       answer.refuse(503, "BUSY", "too many changes wait here: try again later");
       return;
     }
-    Change change = new Change(proposal, done, late, clock.nanos() + max.toNanos(), answer);
+    PendingChange change = new PendingChange(proposal, done, late, clock.nanos() + max.toNanos(), answer);
     look(change, clock.nanos() - REPEAT_NANOS);
   }
 
@@ -347,14 +347,14 @@ public final class MemberAdmin {
     var unused = executor.schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
-  private record Change(
+  private record PendingChange(
       Runnable proposal,
       Supplier<Optional<Object>> done,
       Supplier<Refusal> late,
       long deadlineNanos,
-      Answer answer) {}
+      Responder answer) {}
 
-  private void look(Change change, long proposedNanos) {
+  private void look(PendingChange change, long proposedNanos) {
     Optional<Object> page = change.done.get();
     long nowNanos = clock.nanos();
     if (page.isPresent()) {

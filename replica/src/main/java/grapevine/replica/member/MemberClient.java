@@ -3,10 +3,10 @@ package grapevine.replica.member;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
-import grapevine.common.tls.StrangerException;
+import grapevine.common.tls.ForeignCertificateException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,10 +44,10 @@ public final class MemberClient {
   }
 
   /** The incarnation that asks was retired. Only a new one can join. */
-  public static final class Gone extends IOException {
+  public static final class RetiredException extends IOException {
     private static final long serialVersionUID = 1;
 
-    Gone(String message) {
+    RetiredException(String message) {
       super(message);
     }
   }
@@ -104,8 +104,8 @@ public final class MemberClient {
       }
       return answer(url, connection);
     } catch (SSLException e) {
-      throw StrangerException.isIn(e) ? new Refused(url + ": " + e.getMessage()) : e;
-    } catch (JsonRefused e) {
+      throw ForeignCertificateException.isIn(e) ? new Refused(url + ": " + e.getMessage()) : e;
+    } catch (InvalidJsonException e) {
       throw new IOException(url + " answers what cannot be read: " + e.getMessage(), e);
     } finally {
       connection.disconnect();
@@ -121,7 +121,7 @@ public final class MemberClient {
     }
     String detail = url + " answers " + status + ": " + detail(connection);
     if (status == HttpURLConnection.HTTP_GONE) {
-      throw new Gone(detail);
+      throw new RetiredException(detail);
     }
     boolean isFinal =
         status == HttpURLConnection.HTTP_UNAUTHORIZED
@@ -137,7 +137,7 @@ public final class MemberClient {
       }
       JsonNode problem = Json.read(error.readNBytes(ANSWER_BYTES_MAX), JsonNode.class);
       return problem.path("detail").asText() + " (" + problem.path("code").asText() + ")";
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       return e.getMessage();
     }
   }

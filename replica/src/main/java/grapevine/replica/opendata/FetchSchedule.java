@@ -1,6 +1,6 @@
 package grapevine.replica.opendata;
 
-import grapevine.common.Turns;
+import grapevine.common.RendezvousRanking;
 import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.protocol.MemberId;
 import java.util.LinkedHashMap;
@@ -24,24 +24,24 @@ final class FetchSchedule {
   /** Older wants are forgotten. They are added again if somebody still wants the data. */
   static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
-  static final Turns TURNS = new Turns("grapevine/provider/1", GRACE_MILLIS);
+  static final RendezvousRanking TURNS = new RendezvousRanking("grapevine/provider/1", GRACE_MILLIS);
 
   static final int TRIES_MAX = 3;
   static final int WANTS_MAX = 1_000;
   private static final long SOON_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
-  private final Map<Want, Pending> wants = new LinkedHashMap<>();
+  private final Map<Want, PendingFetch> wants = new LinkedHashMap<>();
 
   /**
    * @param sinceMillis when it was first seen here
    * @param tries how often this member has asked
    * @param notBeforeMillis this member does not ask before then
    */
-  private record Pending(long sinceMillis, int tries, long notBeforeMillis) {}
+  private record PendingFetch(long sinceMillis, int tries, long notBeforeMillis) {}
 
   void add(Want want, long nowMillis) {
     if (want.atMillis() > nowMillis - AGE_MILLIS_MAX && wants.size() < WANTS_MAX) {
-      wants.putIfAbsent(want, new Pending(nowMillis, 0, nowMillis));
+      wants.putIfAbsent(want, new PendingFetch(nowMillis, 0, nowMillis));
     }
   }
 
@@ -59,27 +59,27 @@ final class FetchSchedule {
   }
 
   private static boolean isDue(
-      Want want, Pending pending, MemberId me, List<MemberId> there, long nowMillis) {
+      Want want, PendingFetch pending, MemberId me, List<MemberId> there, long nowMillis) {
     return nowMillis >= pending.notBeforeMillis
         && TURNS.hasCome(me, want.key(), there, nowMillis - pending.sinceMillis);
   }
 
   /** Notes a failed request. The other members have their turn before this one tries again. */
   void tried(Want want, int members, long nowMillis) {
-    Pending before = wants.get(want);
+    PendingFetch before = wants.get(want);
     if (before == null || before.tries + 1 >= TRIES_MAX) {
       wants.remove(want);
     } else {
       wants.put(
           want,
-          new Pending(before.sinceMillis, before.tries + 1, nowMillis + members * GRACE_MILLIS));
+          new PendingFetch(before.sinceMillis, before.tries + 1, nowMillis + members * GRACE_MILLIS));
     }
   }
 
   /** Delays a want. This does not count as a try, because no provider was asked. */
   void postpone(Want want, long untilMillis) {
     wants.computeIfPresent(
-        want, (any, before) -> new Pending(before.sinceMillis, before.tries, untilMillis));
+        want, (any, before) -> new PendingFetch(before.sinceMillis, before.tries, untilMillis));
   }
 
   void soon(Want want, long nowMillis) {

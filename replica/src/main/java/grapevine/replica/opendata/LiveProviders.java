@@ -36,7 +36,7 @@ public record LiveProviders(
     }
     return new LiveProviders(
         settings.mode(),
-        settings.mode().asks() ? OpenData.of(providers, clock) : List.of(),
+        settings.mode().asks() ? OpenDataSources.of(providers, clock) : List.of(),
         providers::health,
         providers::close);
   }

@@ -45,10 +45,10 @@ final class PostcodeLookups implements ProviderSource, AutoCloseable {
   }
 
   @Override
-  public Fetched fetch(Want want, ProviderWants known) {
+  public FetchResult fetch(Want want, ProviderWants known) {
     return open()
-        .map(opened -> new OpenData.Postcodes(opened, clock::millis).fetch(want, known))
-        .orElse(Fetched.NOTHING);
+        .map(opened -> new OpenDataSources.PostcodeSource(opened, clock::millis).fetch(want, known))
+        .orElse(FetchResult.NOTHING);
   }
 
   /** Empty while it is off. */

@@ -22,10 +22,10 @@ public interface ProviderSource {
    *
    * @param known the facts that are already stored, which must not be lost
    */
-  Fetched fetch(Want want, ProviderWants known);
+  FetchResult fetch(Want want, ProviderWants known);
 
   /** A provider was asked too often, and the whole cluster must not ask it for this long. */
-  record Silence(String provider, long millis) {}
+  record Backoff(String provider, long millis) {}
 
   /**
    * The result of a request.
@@ -35,20 +35,20 @@ public interface ProviderSource {
    *     facts from another provider
    * @param again whether the provider was not asked at all, but can be in a moment
    */
-  record Fetched(List<ProviderFact> facts, Silence silence, boolean again) {
-    static final Fetched NOTHING = new Fetched(List.of(), null, false);
-    static final Fetched NOT_ASKED = new Fetched(List.of(), null, true);
+  record FetchResult(List<ProviderFact> facts, Backoff silence, boolean again) {
+    static final FetchResult NOTHING = new FetchResult(List.of(), null, false);
+    static final FetchResult NOT_ASKED = new FetchResult(List.of(), null, true);
 
-    public Fetched {
+    public FetchResult {
       facts = List.copyOf(facts);
     }
 
-    static Fetched of(List<? extends ProviderFact> facts) {
-      return new Fetched(List.copyOf(facts), null, false);
+    static FetchResult of(List<? extends ProviderFact> facts) {
+      return new FetchResult(List.copyOf(facts), null, false);
     }
 
-    static Fetched silenced(String provider, long millis) {
-      return new Fetched(List.of(), new Silence(provider, millis), false);
+    static FetchResult silenced(String provider, long millis) {
+      return new FetchResult(List.of(), new Backoff(provider, millis), false);
     }
   }
 }

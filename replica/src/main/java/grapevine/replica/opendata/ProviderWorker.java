@@ -16,12 +16,12 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.CoreView;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
-import grapevine.replica.input.OwnUpdates;
-import grapevine.replica.input.Wakeups;
-import grapevine.replica.opendata.ProviderSource.Fetched;
-import grapevine.replica.opendata.ProviderSource.Silence;
+import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.replica.input.JobWakeups;
+import grapevine.replica.opendata.ProviderSource.FetchResult;
+import grapevine.replica.opendata.ProviderSource.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,9 +45,9 @@ public final class ProviderWorker {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderWorker.class);
 
   private final ProviderSource source;
-  private final CoreView view;
+  private final PublishedCoreState view;
   private final Function<ReplicaReport, List<MemberId>> there;
-  private final OwnUpdates updates;
+  private final InternalUpdateSubmitter updates;
   private final ProviderWants wants;
   private final BooleanSupplier isOpen;
   private final InstantSource clock;
@@ -60,7 +60,7 @@ public final class ProviderWorker {
    */
   public ProviderWorker(
       ProviderSource source,
-      CoreView view,
+      PublishedCoreState view,
       Function<ReplicaReport, List<MemberId>> there,
       InputQueue queue,
       ProviderWants wants,
@@ -69,13 +69,13 @@ public final class ProviderWorker {
     this.source = source;
     this.view = view;
     this.there = there;
-    this.updates = new OwnUpdates(queue);
+    this.updates = new InternalUpdateSubmitter(queue);
     this.wants = wants;
     this.isOpen = isOpen;
     this.clock = clock;
   }
 
-  public void start(Scheduler scheduler, Wakeups wakeups) {
+  public void start(Scheduler scheduler, JobWakeups wakeups) {
     wakeups.on(
         ProviderKeys.WANTS,
         scheduler.pace("provider-" + source.provider(), Duration.ZERO, this::look));
@@ -87,7 +87,7 @@ public final class ProviderWorker {
    */
   Duration look() throws InterruptedException {
     ReplicaReport report = view.report();
-    if (!CoreView.isActive(report) || report.isStarting() || !isOpen.getAsBoolean()) {
+    if (!PublishedCoreState.isActive(report) || report.isStarting() || !isOpen.getAsBoolean()) {
       return PAUSE;
     }
     try {
@@ -143,7 +143,7 @@ public final class ProviderWorker {
     }
   }
 
-  private void take(Want want, Fetched fetched, int members) throws InterruptedException {
+  private void take(Want want, FetchResult fetched, int members) throws InterruptedException {
     long now = clock.millis();
     if (fetched.silence() != null) {
       silence(fetched.silence(), now);
@@ -157,7 +157,7 @@ public final class ProviderWorker {
     }
   }
 
-  private void silence(Silence silence, long now) throws InterruptedException {
+  private void silence(Backoff silence, long now) throws InterruptedException {
     LOG.warn("{} wants not to be asked for {} ms", silence.provider(), silence.millis());
     make(new ProviderSilenced(silence.provider(), now + silence.millis()), Token.EMPTY);
   }

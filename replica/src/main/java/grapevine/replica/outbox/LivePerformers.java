@@ -13,7 +13,7 @@ import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
 import grapevine.ordering.telling.WhenKnown;
 import grapevine.ordering.webhooks.WebhookSecrets;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.push.PushPerformer;
 import grapevine.replica.webhook.WebhookPerformer;
@@ -35,7 +35,7 @@ public final class LivePerformers {
       Optional<PaymentProvider> payments,
       MailSender mail,
       ReplicaConfiguration configuration,
-      GuardedClient client) {
+      SsrfSafeHttpClient client) {
     ClusterKey key = configuration.clusterKey();
     Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
     payments.ifPresent(

@@ -13,8 +13,8 @@ import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
-import grapevine.replica.input.OwnUpdates;
-import grapevine.replica.input.Wakeups;
+import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.replica.input.JobWakeups;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class OutboxJob {
   private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Supplier<List<MemberId>> there;
-  private final OwnUpdates updates;
+  private final InternalUpdateSubmitter updates;
   private final CommittedStates states;
   private final PerformerThreads performers;
   private final OutboxMetrics metrics;
@@ -65,7 +65,7 @@ public final class OutboxJob {
       OutboxMetrics metrics,
       HostClock clock) {
     this.there = there;
-    this.updates = new OwnUpdates(queue);
+    this.updates = new InternalUpdateSubmitter(queue);
     this.states = states;
     this.performers = performers;
     this.metrics = metrics;
@@ -77,7 +77,7 @@ public final class OutboxJob {
     this.nextLookNanos = clock.nanos();
   }
 
-  public void start(Scheduler scheduler, Wakeups wakeups) {
+  public void start(Scheduler scheduler, JobWakeups wakeups) {
     reader.lists().forEach(list -> wakeups.on(list, this::wake));
     alarm = scheduler.pace("outbox", Duration.ZERO, this::run);
   }

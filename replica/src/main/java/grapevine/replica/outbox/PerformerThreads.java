@@ -39,8 +39,8 @@ public final class PerformerThreads implements AutoCloseable {
   public PerformerThreads(
       String process, Performers performers, Supplier<CommittedStates> readers, HostClock clock) {
     this.performers = performers;
-    this.ofPayments = new Shared(readers.get());
-    this.ofOthers = new Shared(readers.get());
+    this.ofPayments = new SynchronizedReader(readers.get());
+    this.ofOthers = new SynchronizedReader(readers.get());
     this.clock = clock;
     // Twice the bound, because a thread is still busy for a moment after it has reported.
     int threadsMax = 2 * OutboxSettings.STANDARD.ofKindMax() * Task.Kind.values().length;
@@ -100,7 +100,7 @@ public final class PerformerThreads implements AutoCloseable {
     }
   }
 
-  private record Shared(CommittedStates reader) implements CommittedStates {
+  private record SynchronizedReader(CommittedStates reader) implements CommittedStates {
     @Override
     public synchronized <T> T newest(Reading<T> reading) {
       return reader.newest(reading);

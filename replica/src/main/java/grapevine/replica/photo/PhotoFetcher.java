@@ -36,7 +36,7 @@ public final class PhotoFetcher {
   private static final int ROUND_LOOKS_MIN = 10;
   private static final Logger LOG = LoggerFactory.getLogger(PhotoFetcher.class);
 
-  private final Photos photos;
+  private final LocalPhotoStore photos;
   private final PhotoClient client;
   private final Supplier<List<URI>> heardPeers;
   private final BlockingQueue<String> named = new ArrayBlockingQueue<>(NAMED_MAX);
@@ -45,7 +45,7 @@ public final class PhotoFetcher {
   private List<URI> peersBefore = List.of();
   private int idleLooks;
 
-  public PhotoFetcher(Photos photos, PhotoClient client, Supplier<List<URI>> heardPeers) {
+  public PhotoFetcher(LocalPhotoStore photos, PhotoClient client, Supplier<List<URI>> heardPeers) {
     this.photos = photos;
     this.client = client;
     this.heardPeers = heardPeers;

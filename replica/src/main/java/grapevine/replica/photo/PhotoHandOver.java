@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * unused ones, because an owner may have uploaded them a moment ago. Thread-safe.
  */
 public record PhotoHandOver(
-    Photos photos, PhotoClient client, Supplier<List<URI>> peers, Executor executor) {
+    LocalPhotoStore photos, PhotoClient client, Supplier<List<URI>> peers, Executor executor) {
 
   /** From now on this member takes no photos, until the attempt is abandoned. */
   public Attempt begin() {

@@ -3,7 +3,7 @@ package grapevine.replica.photo;
 import grapevine.protocol.Gossip;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.CoreView;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.link.PeerLinks;
 import java.net.URI;
 import java.util.List;
@@ -12,13 +12,13 @@ import java.util.TreeSet;
 
 /** The other members, as the work on photos needs to know them. */
 public final class PhotoPeers {
-  private final CoreView view;
+  private final PublishedCoreState view;
   private final PeerLinks links;
 
   /** What the others had executed at the last sweep. */
   private VectorTimestamp executedThere = VectorTimestamp.ZERO;
 
-  public PhotoPeers(CoreView view, PeerLinks links) {
+  public PhotoPeers(PublishedCoreState view, PeerLinks links) {
     this.view = view;
     this.links = links;
   }

@@ -29,7 +29,7 @@ public final class PhotoSweep {
 
   private static final Logger LOG = LoggerFactory.getLogger(PhotoSweep.class);
 
-  private final Photos photos;
+  private final LocalPhotoStore photos;
   private final PhotoFiles files;
   private final BooleanSupplier isKeepingUp;
   private final Path notesFile;
@@ -39,12 +39,12 @@ public final class PhotoSweep {
    * @param folder the next one to check
    * @param unused in how many sweeps in a row each photo was unused
    */
-  private record Notes(int folder, Map<String, Integer> unused) {}
+  private record SweepState(int folder, Map<String, Integer> unused) {}
 
   /**
    * @param isKeepingUp is asked once in each sweep
    */
-  public PhotoSweep(Photos photos, PhotoFiles files, BooleanSupplier isKeepingUp) {
+  public PhotoSweep(LocalPhotoStore photos, PhotoFiles files, BooleanSupplier isKeepingUp) {
     this.photos = photos;
     this.files = files;
     this.isKeepingUp = isKeepingUp;
@@ -64,7 +64,7 @@ public final class PhotoSweep {
         }
       }
       if (Files.isDirectory(files.directory())) {
-        DurableFiles.write(notesFile, Json.bytes(new Notes(folder, unused)));
+        DurableFiles.write(notesFile, Json.bytes(new SweepState(folder, unused)));
       }
     } catch (IOException e) {
       LOG.warn("the photos cannot be swept: {}; check the disk", e.toString());
@@ -91,7 +91,7 @@ public final class PhotoSweep {
   private void recall() {
     try {
       if (Files.exists(notesFile)) {
-        Notes notes = Json.read(Files.readAllBytes(notesFile), Notes.class);
+        SweepState notes = Json.read(Files.readAllBytes(notesFile), SweepState.class);
         photos.recallUnused(Map.copyOf(notes.unused()));
         folder = Math.floorMod(notes.folder(), PhotoFiles.FOLDERS);
       }

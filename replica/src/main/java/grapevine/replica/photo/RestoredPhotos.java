@@ -41,7 +41,7 @@ public record RestoredPhotos(int restored, int lacking) {
   private static Set<String> used(Path data, String member) {
     try (ReplicaDatabase database =
             ReplicaDatabase.open(data.resolve(member), member, () -> MemberId.UNMET);
-        PhotoScan scan = new PhotoScan(database.newReader())) {
+        PhotoReferenceScan scan = new PhotoReferenceScan(database.newReader())) {
       return scan.used();
     }
   }

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.replica.provider.Limits.Breaking;
+import grapevine.replica.provider.ProviderLimits.CircuitBreakerSettings;
 import grapevine.replica.provider.ProviderResult.Failed;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
@@ -26,7 +26,7 @@ final class CallLimiter {
   private static final float ALL_FAILED = 100;
 
   private final ProviderId provider;
-  private final Limits limits;
+  private final ProviderLimits limits;
   private final Clock clock;
   private final CircuitBreaker breaker;
   private final RateLimiter rate;
@@ -37,7 +37,7 @@ final class CallLimiter {
   private FailureReason lastError;
   private long lastErrorAtMillis;
 
-  CallLimiter(ProviderId provider, Limits limits, Clock clock) {
+  CallLimiter(ProviderId provider, ProviderLimits limits, Clock clock) {
     this.provider = provider;
     this.limits = limits;
     this.clock = clock;
@@ -46,10 +46,10 @@ final class CallLimiter {
   }
 
   /** The permission for one call. The caller must report the call's result to it. */
-  final class Pass {
+  final class Permit {
     private final boolean isTrial;
 
-    private Pass(boolean isTrial) {
+    private Permit(boolean isTrial) {
       this.isTrial = isTrial;
     }
 
@@ -63,13 +63,13 @@ final class CallLimiter {
   }
 
   /** The answer to a request for a call: either a pass or a refusal. */
-  record Entry(Optional<Pass> pass, FailureReason refusal, long retryAfterMillis) {
+  record Admission(Optional<Permit> pass, FailureReason refusal, long retryAfterMillis) {
     <T> ProviderResult<T> refused() {
       return new Failed<>(refusal, retryAfterMillis);
     }
   }
 
-  synchronized Entry enter() {
+  synchronized Admission enter() {
     long now = clock.millis();
     if (isStopped) {
       return refuse(FailureReason.REFUSED, 0);
@@ -90,7 +90,7 @@ final class CallLimiter {
     }
     callsNow++;
     boolean isTrial = breaker.getState() == CircuitBreaker.State.HALF_OPEN;
-    return new Entry(Optional.of(new Pass(isTrial)), null, 0);
+    return new Admission(Optional.of(new Permit(isTrial)), null, 0);
   }
 
   /** Takes the next turn and returns how long to wait for it. Empty if that is too long. */
@@ -154,11 +154,11 @@ final class CallLimiter {
     }
   }
 
-  private static Entry refuse(FailureReason reason, long retryAfterMillis) {
-    return new Entry(Optional.empty(), reason, retryAfterMillis);
+  private static Admission refuse(FailureReason reason, long retryAfterMillis) {
+    return new Admission(Optional.empty(), reason, retryAfterMillis);
   }
 
-  private static CircuitBreakerConfig configuration(Breaking breaking, Clock clock) {
+  private static CircuitBreakerConfig configuration(CircuitBreakerSettings breaking, Clock clock) {
     boolean isInARow = breaking.windowSeconds() == 0;
     return CircuitBreakerConfig.custom()
         .clock(clock)

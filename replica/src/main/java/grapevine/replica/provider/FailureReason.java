@@ -29,7 +29,7 @@ public enum FailureReason {
   UNEXPECTED_STATUS,
   /** Too many failures a short while ago. */
   BREAKER_OPEN,
-  /** The call would exceed the {@link Limits} now. */
+  /** The call would exceed the {@link ProviderLimits} now. */
   QUOTA,
   /** The mode is offline. */
   OFFLINE;

@@ -3,7 +3,7 @@ package grapevine.replica.provider;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.places.Postcode;
-import grapevine.replica.provider.FoundRestaurant.Offer;
+import grapevine.replica.provider.OsmRestaurant.Availability;
 import grapevine.replica.provider.PostcodeAddresses.Address;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,8 +26,8 @@ record OsmElement(JsonNode element) {
   private static final Pattern FHRS_ID = Pattern.compile("[1-9][0-9]{0,9}");
 
   /** Empty if the name, place or id is missing, or if the restaurant has closed for good. */
-  Optional<FoundRestaurant> restaurant() {
-    String type = Fields.text(element, "type", TAG_CHARS);
+  Optional<OsmRestaurant> restaurant() {
+    String type = ProviderJsonFields.text(element, "type", TAG_CHARS);
     JsonNode id = element.path("id");
     String name = tag("name", Bounds.NAME_CHARS);
     Optional<Coordinates> place = place();
@@ -41,7 +41,7 @@ record OsmElement(JsonNode element) {
       return Optional.empty();
     }
     return Optional.of(
-        new FoundRestaurant(
+        new OsmRestaurant(
             type + "/" + id.longValue(),
             name,
             place.get(),
@@ -55,7 +55,7 @@ record OsmElement(JsonNode element) {
   /** The place of a node, or the centre of a way or relation. */
   Optional<Coordinates> place() {
     JsonNode holder = element.has("center") ? element.path("center") : element;
-    return Fields.place(holder.path("lat"), holder.path("lon"));
+    return ProviderJsonFields.place(holder.path("lat"), holder.path("lon"));
   }
 
   boolean isAt(Postcode postcode) {
@@ -76,7 +76,7 @@ record OsmElement(JsonNode element) {
     List<String> cuisines = new ArrayList<>();
     for (String part : tag("cuisine").split(";", -1)) {
       // Write cuisines as the built-in catalogue does: fish_and_chips.
-      String cuisine = CleanText.of(part, CUISINE_CHARS).toLowerCase(Locale.ROOT).replace(' ', '_');
+      String cuisine = TextSanitizer.of(part, CUISINE_CHARS).toLowerCase(Locale.ROOT).replace(' ', '_');
       if (!cuisine.isEmpty() && !cuisines.contains(cuisine) && cuisines.size() < CUISINES_MAX) {
         cuisines.add(cuisine);
       }
@@ -84,12 +84,12 @@ record OsmElement(JsonNode element) {
     return cuisines;
   }
 
-  private Offer offer(String tag) {
+  private Availability offer(String tag) {
     return switch (tag(tag)) {
-      case "yes" -> Offer.YES;
-      case "only" -> Offer.ONLY;
-      case "no" -> Offer.NO;
-      default -> Offer.UNKNOWN;
+      case "yes" -> Availability.YES;
+      case "only" -> Availability.ONLY;
+      case "no" -> Availability.NO;
+      default -> Availability.UNKNOWN;
     };
   }
 
@@ -108,6 +108,6 @@ record OsmElement(JsonNode element) {
   }
 
   private String tag(String key, int maxChars) {
-    return Fields.text(element.path("tags"), key, maxChars);
+    return ProviderJsonFields.text(element.path("tags"), key, maxChars);
   }
 }

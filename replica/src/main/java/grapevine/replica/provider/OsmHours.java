@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * RateLimiter OpenStreetMap's <a
+ * Turns OpenStreetMap's <a
  * href="https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification">opening_hours</a> into
  * the hours of an ordinary week. If any of them are not certain, all stay unknown.
  */
@@ -66,12 +66,12 @@ final class OsmHours {
       // After a last semicolon.
       return !rule.isAdditive();
     }
-    if (OsmExceptions.isException(rule)) {
+    if (OsmSpecialDays.isException(rule)) {
       return true;
     }
     Optional<TreeSet<Integer>> days = days(rule);
     Optional<List<Span>> spans = spans(rule);
-    if (!OsmExceptions.isWeekly(rule) || days.isEmpty() || spans.isEmpty()) {
+    if (!OsmSpecialDays.isWeekly(rule) || days.isEmpty() || spans.isEmpty()) {
       return false;
     }
     return spans.get().isEmpty()

@@ -1,9 +1,9 @@
 package grapevine.replica.provider;
 
 import grapevine.replica.provider.ProviderResult.Failed;
-import grapevine.replica.provider.Transport.Answer;
-import grapevine.replica.provider.Transport.Failure;
-import grapevine.replica.provider.Transport.Reply;
+import grapevine.replica.provider.ProviderTransport.Answer;
+import grapevine.replica.provider.ProviderTransport.Failure;
+import grapevine.replica.provider.ProviderTransport.Reply;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
@@ -12,7 +12,7 @@ import okhttp3.Request;
 
 /** Asks one provider within its limits: once, or twice if the first failure may be temporary. */
 record ProviderClient(
-    boolean isOffline, Limits limits, CallLimiter limiter, Transport transport, Pause pause) {
+    boolean isOffline, ProviderLimits limits, CallLimiter limiter, ProviderTransport transport, Sleeper pause) {
   /** A second attempt is made only if at least this much time is left. */
   private static final long ATTEMPT_MIN_MILLIS = 100;
 
@@ -21,7 +21,7 @@ record ProviderClient(
     if (isOffline) {
       return ProviderResult.failed(FailureReason.OFFLINE);
     }
-    CallLimiter.Entry entry = limiter.enter();
+    CallLimiter.Admission entry = limiter.enter();
     if (entry.pass().isEmpty()) {
       return entry.refused();
     }
@@ -44,7 +44,7 @@ record ProviderClient(
     return limiter.health(isOffline);
   }
 
-  private static <T> void tell(CallLimiter.Pass pass, ProviderResult<T> result) {
+  private static <T> void tell(CallLimiter.Permit pass, ProviderResult<T> result) {
     if (result instanceof Failed<T> failed) {
       pass.failed(failed.reason(), failed.retryAfterMillis());
     } else {

@@ -5,7 +5,7 @@ public sealed interface ProviderResult<T> {
   record Found<T>(T value) implements ProviderResult<T> {}
 
   /** The provider answered that it does not have what was requested. */
-  record NotThere<T>(Absence reason) implements ProviderResult<T> {}
+  record NotFound<T>(NotFoundReason reason) implements ProviderResult<T> {}
 
   /**
    * There is no usable answer. Keep what was known before.
@@ -15,7 +15,7 @@ public sealed interface ProviderResult<T> {
    */
   record Failed<T>(FailureReason reason, long retryAfterMillis) implements ProviderResult<T> {}
 
-  enum Absence {
+  enum NotFoundReason {
     UNKNOWN,
     /** According to the provider, this cannot be a postcode. */
     MALFORMED

@@ -16,34 +16,34 @@ import okhttp3.OkHttpClient;
 public final class Providers implements AutoCloseable {
   private final OkHttpClient http;
   private final EnumMap<ProviderId, ProviderClient> lines = new EnumMap<>(ProviderId.class);
-  private final PostcodesIo postcodes;
-  private final Overpass map;
-  private final HygieneRatings hygiene;
+  private final PostcodesIoClient postcodes;
+  private final OverpassClient map;
+  private final HygieneRatingsClient hygiene;
 
   public Providers(ProviderSettings settings, Clock clock) {
     this(settings, clock, Thread::sleep, limits -> limits);
   }
 
-  Providers(ProviderSettings settings, Clock clock, Pause pause, UnaryOperator<Limits> adjustment) {
+  Providers(ProviderSettings settings, Clock clock, Sleeper pause, UnaryOperator<ProviderLimits> adjustment) {
     http = client(settings.mode());
     for (ProviderId provider : ProviderId.values()) {
       ProviderMode mode = settings.mode();
       boolean isAsked = provider == ProviderId.POSTCODES_IO ? mode.asksForPostcodes() : mode.asks();
-      Limits limits = adjustment.apply(Limits.of(provider));
+      ProviderLimits limits = adjustment.apply(ProviderLimits.of(provider));
       lines.put(
           provider,
           new ProviderClient(
               !isAsked,
               limits,
               new CallLimiter(provider, limits, clock),
-              new Transport(http, limits, settings.userAgent(), clock),
+              new ProviderTransport(http, limits, settings.userAgent(), clock),
               pause));
     }
     postcodes =
-        new PostcodesIo(
+        new PostcodesIoClient(
             lines.get(ProviderId.POSTCODES_IO), HttpUrl.get(settings.postcodes()), clock);
-    map = new Overpass(lines.get(ProviderId.OVERPASS), HttpUrl.get(settings.overpass()), clock);
-    hygiene = new HygieneRatings(lines.get(ProviderId.FSA), HttpUrl.get(settings.fsa()), clock);
+    map = new OverpassClient(lines.get(ProviderId.OVERPASS), HttpUrl.get(settings.overpass()), clock);
+    hygiene = new HygieneRatingsClient(lines.get(ProviderId.FSA), HttpUrl.get(settings.fsa()), clock);
   }
 
   private static OkHttpClient client(ProviderMode mode) {
@@ -60,15 +60,15 @@ public final class Providers implements AutoCloseable {
     return client.build();
   }
 
-  public PostcodesIo postcodes() {
+  public PostcodesIoClient postcodes() {
     return postcodes;
   }
 
-  public Overpass map() {
+  public OverpassClient map() {
     return map;
   }
 
-  public HygieneRatings hygiene() {
+  public HygieneRatingsClient hygiene() {
     return hygiene;
   }
 

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.replica.provider.Limits.Pace;
+import grapevine.replica.provider.ProviderLimits.RateLimit;
 
 /**
  * Decides when the next request may be sent, and counts those sent today (UTC). Guarded by its
@@ -9,7 +9,7 @@ import grapevine.replica.provider.Limits.Pace;
 final class RateLimiter {
   private static final long DAY_MILLIS = 24 * 60 * 60 * 1_000;
 
-  private final Pace pace;
+  private final RateLimit pace;
 
   /** When a full burst is possible again. */
   private long restedAtMillis;
@@ -17,7 +17,7 @@ final class RateLimiter {
   private long day;
   private int callsToday;
 
-  RateLimiter(Pace pace) {
+  RateLimiter(RateLimit pace) {
     this.pace = pace;
   }
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * @param fhrsId the rating's id; if there is no rating, the first id on the map, or null
  */
-public record RatedRestaurant(FoundRestaurant restaurant, Long fhrsId, HygieneRating rating) {
+public record RatedRestaurant(OsmRestaurant restaurant, Long fhrsId, HygieneRating rating) {
   /**
    * A rating has only the place of its postcode. If that is further away than this, the map's tag
    * probably names another branch.
@@ -21,7 +21,7 @@ public record RatedRestaurant(FoundRestaurant restaurant, Long fhrsId, HygieneRa
   private static final int SAME_PLACE_METRES = 1_000;
 
   /** Dates are text in a format that sorts by date. */
-  private static final Comparator<Inspection> BY_DATE =
+  private static final Comparator<HygieneInspection> BY_DATE =
       Comparator.comparing(
           inspection -> inspection.rating().ratedOn(),
           Comparator.nullsFirst(Comparator.naturalOrder()));
@@ -30,16 +30,16 @@ public record RatedRestaurant(FoundRestaurant restaurant, Long fhrsId, HygieneRa
    * Keeps the order of the restaurants. If two inspections have the same id, the later one counts.
    */
   public static List<RatedRestaurant> join(
-      List<FoundRestaurant> restaurants, List<Inspection> inspections) {
-    TreeMap<Long, Inspection> byId = byId(inspections);
+      List<OsmRestaurant> restaurants, List<HygieneInspection> inspections) {
+    TreeMap<Long, HygieneInspection> byId = byId(inspections);
     List<RatedRestaurant> joined = new ArrayList<>();
-    for (FoundRestaurant restaurant : restaurants) {
+    for (OsmRestaurant restaurant : restaurants) {
       joined.add(join(restaurant, byId));
     }
     return joined;
   }
 
-  private static RatedRestaurant join(FoundRestaurant restaurant, TreeMap<Long, Inspection> byId) {
+  private static RatedRestaurant join(OsmRestaurant restaurant, TreeMap<Long, HygieneInspection> byId) {
     for (Long fhrsId : restaurant.fhrsIds()) {
       HygieneRating rating = ratingOf(fhrsId, restaurant.place(), byId);
       if (rating != null) {
@@ -52,21 +52,21 @@ public record RatedRestaurant(FoundRestaurant restaurant, Long fhrsId, HygieneRa
 
   /** Returns the rating of a single restaurant. */
   public static Optional<HygieneRating> ratingOf(
-      Long fhrsId, Coordinates place, List<Inspection> inspections) {
+      Long fhrsId, Coordinates place, List<HygieneInspection> inspections) {
     return Optional.ofNullable(ratingOf(fhrsId, place, byId(inspections)));
   }
 
-  private static TreeMap<Long, Inspection> byId(List<Inspection> inspections) {
-    TreeMap<Long, Inspection> byId = new TreeMap<>();
-    for (Inspection inspection : inspections) {
+  private static TreeMap<Long, HygieneInspection> byId(List<HygieneInspection> inspections) {
+    TreeMap<Long, HygieneInspection> byId = new TreeMap<>();
+    for (HygieneInspection inspection : inspections) {
       byId.merge(inspection.fhrsId(), inspection, (a, b) -> BY_DATE.compare(a, b) >= 0 ? a : b);
     }
     return byId;
   }
 
   private static HygieneRating ratingOf(
-      Long fhrsId, Coordinates place, TreeMap<Long, Inspection> byId) {
-    Inspection inspection = fhrsId == null ? null : byId.get(fhrsId);
+      Long fhrsId, Coordinates place, TreeMap<Long, HygieneInspection> byId) {
+    HygieneInspection inspection = fhrsId == null ? null : byId.get(fhrsId);
     boolean isIts =
         inspection != null
             && (inspection.place() == null

@@ -15,7 +15,7 @@ import grapevine.ordering.telling.Occasion;
 import grapevine.ordering.telling.Telling;
 import grapevine.ordering.telling.TellingReader;
 import grapevine.ordering.webhooks.WebhookFacts;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.provider.RetryAfter;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,16 +42,16 @@ public final class PushPerformer implements Performer {
   private static final int TOO_MANY = 429;
 
   private final VapidKey key;
-  private final GuardedClient client;
+  private final SsrfSafeHttpClient client;
   private final VapidTokens tokens = new VapidTokens();
 
-  public PushPerformer(VapidKey key, GuardedClient client) {
+  public PushPerformer(VapidKey key, SsrfSafeHttpClient client) {
     this.key = key;
     this.client = client;
   }
 
   /** What one state says about a message. */
-  private record Letter(TellingReader.Push push, List<String> exceptions, String contact) {}
+  private record PreparedPush(TellingReader.Push push, List<String> exceptions, String contact) {}
 
   @Override
   public Attempt perform(Action action, CommittedStates states, long nowMillis) {
@@ -62,7 +62,7 @@ public final class PushPerformer implements Performer {
     if (leftMillis <= 0) {
       return Attempt.givenUp("Not sent: it is too late.");
     }
-    Optional<Letter> letter = states.newest(state -> read(telling, state));
+    Optional<PreparedPush> letter = states.newest(state -> read(telling, state));
     return letter.isEmpty()
         ? Attempt.done("Not sent: the order has moved on, or the subscription has ended.")
         : send(action, letter.get(), leftMillis, nowMillis);
@@ -87,7 +87,7 @@ public final class PushPerformer implements Performer {
     };
   }
 
-  private static Optional<Letter> read(Telling telling, CommittedState state)
+  private static Optional<PreparedPush> read(Telling telling, CommittedState state)
       throws CommittedState.Outdated {
     TellingReader reader = TellingReader.of(state);
     Optional<TellingReader.Push> push = reader.push(telling);
@@ -96,10 +96,10 @@ public final class PushPerformer implements Performer {
     }
     String publicUrl = reader.contacts().facts().settings().publicUrl();
     String contact = publicUrl != null && publicUrl.startsWith("https://") ? publicUrl : NO_CONTACT;
-    return Optional.of(new Letter(push.get(), WebhookFacts.in(state).exceptions(), contact));
+    return Optional.of(new PreparedPush(push.get(), WebhookFacts.in(state).exceptions(), contact));
   }
 
-  private Attempt send(Action action, Letter letter, long leftMillis, long nowMillis) {
+  private Attempt send(Action action, PreparedPush letter, long leftMillis, long nowMillis) {
     Occasion occasion = Telling.in(action.task()).occasion();
     PushSubscription to = letter.push.to().push();
     PushMessage message = PushMessage.of(occasion, letter.push.order(), nowMillis);
@@ -118,20 +118,20 @@ public final class PushPerformer implements Performer {
     int seconds = (int) Duration.ofMillis(leftMillis).toSeconds();
     Headers headers =
         Headers.of(sender.getHeadersWithToken(token, seconds, message.tag(), urgency(occasion)));
-    GuardedClient.Outcome outcome =
+    SsrfSafeHttpClient.Outcome outcome =
         client.post(to.endpoint(), letter.exceptions, headers, RequestBody.create(body));
-    if (outcome instanceof GuardedClient.Answered answer) {
+    if (outcome instanceof SsrfSafeHttpClient.Answered answer) {
       return answered(action, letter, answer, leftMillis, nowMillis);
     }
-    return outcome instanceof GuardedClient.Unanswered unanswered
+    return outcome instanceof SsrfSafeHttpClient.Unanswered unanswered
         ? failed(action, unanswered.reason(), 0, nowMillis)
         : Attempt.givenUp("Not sent: the address is not public, or does not use https.");
   }
 
   private static Attempt answered(
       Action action,
-      Letter letter,
-      GuardedClient.Answered answer,
+      PreparedPush letter,
+      SsrfSafeHttpClient.Answered answer,
       long leftMillis,
       long nowMillis) {
     String note = "Answered " + answer.status() + ".";
@@ -149,7 +149,7 @@ public final class PushPerformer implements Performer {
     return failed(action, note, pauseMillis, nowMillis);
   }
 
-  private static Attempt ended(String note, Letter letter) {
+  private static Attempt ended(String note, PreparedPush letter) {
     return Attempt.givenUp(note + " That has ended the subscription.")
         .finding(DropSubscription.of(letter.push.to()));
   }

@@ -1,7 +1,7 @@
 package grapevine.replica.repair;
 
 import grapevine.common.Sha256;
-import grapevine.database.DiskRoom;
+import grapevine.database.DiskFullCheck;
 import grapevine.database.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,10 +45,10 @@ public final class SnapshotStore {
   public record Snapshot(Path file, long bytes, String sha256) {}
 
   /** There is not enough room for a copy; the database itself needs it. */
-  public static final class NoRoom extends RuntimeException {
+  public static final class NoSpaceException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    NoRoom(String message) {
+    NoSpaceException(String message) {
       super(message);
     }
   }
@@ -127,7 +127,7 @@ public final class SnapshotStore {
     long free = Files.getFileStore(directory).getUsableSpace();
     long needed = databaseBytes.getAsLong() + FREE_BYTES_MIN;
     if (free < needed) {
-      throw new NoRoom(
+      throw new NoSpaceException(
           "a snapshot needs "
               + needed
               + " free bytes beside the database, and there are "
@@ -141,8 +141,8 @@ public final class SnapshotStore {
       return new Snapshot(file, Files.size(file), sha256(file));
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(file);
-      if (DiskRoom.isMissingFor(e) || DiskRoom.isMissingIn(directory, BUFFER_BYTES)) {
-        throw new NoRoom(
+      if (DiskFullCheck.isMissingFor(e) || DiskFullCheck.isMissingIn(directory, BUFFER_BYTES)) {
+        throw new NoSpaceException(
             "there was not enough room for a snapshot: make some, or ask another replica manager");
       }
       throw e;

@@ -7,7 +7,7 @@ import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Gossip;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
-import grapevine.replica.input.CallTable;
+import grapevine.replica.input.InFlightCalls;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Timer;
@@ -45,7 +45,7 @@ public final class ReplicaMetrics implements WriteListener {
   private final Counter proposed;
   private final Counter decisions;
   private final Counter changes;
-  private final RecentTimes times = new RecentTimes();
+  private final RecentLatencies times = new RecentLatencies();
   private final HostClock clock;
 
   public ReplicaMetrics(ProcessMetrics metrics, HostClock clock) {
@@ -121,7 +121,7 @@ public final class ReplicaMetrics implements WriteListener {
   }
 
   /** Records how long a call took. Call this when it is answered. */
-  public void took(CallTable.Origin origin) {
+  public void took(InFlightCalls.Origin origin) {
     long nowNanos = clock.nanos();
     times.record(nowNanos, nowNanos - origin.sinceNanos());
   }
@@ -132,11 +132,11 @@ public final class ReplicaMetrics implements WriteListener {
   }
 
   /** Calls answered since the start, whatever the outcome. */
-  public Answered answered() {
-    return new Answered(sum(updates), sum(queries), sum(forced));
+  public AnsweredCalls answered() {
+    return new AnsweredCalls(sum(updates), sum(queries), sum(forced));
   }
 
-  public record Answered(long updates, long queries, long forced) {}
+  public record AnsweredCalls(long updates, long queries, long forced) {}
 
   private static long sum(Map<Outcome, Counter> counters) {
     return (long) counters.values().stream().mapToDouble(Counter::count).sum();

@@ -16,7 +16,7 @@ import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.ordering.webhooks.WebhookSecrets;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.provider.RetryAfter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,18 +46,18 @@ public final class WebhookPerformer implements Performer {
   private static final Set<Integer> OVERLOADED = Set.of(429, 502, 503, 504);
 
   private final WebhookSecrets secrets;
-  private final GuardedClient client;
-  private final SilentReceivers silent = new SilentReceivers();
+  private final SsrfSafeHttpClient client;
+  private final ReceiverCircuitBreaker silent = new ReceiverCircuitBreaker();
 
-  public WebhookPerformer(WebhookSecrets secrets, GuardedClient client) {
+  public WebhookPerformer(WebhookSecrets secrets, SsrfSafeHttpClient client) {
     this.secrets = secrets;
     this.client = client;
   }
 
   /** What one state says about a delivery. Either it ends without a call, or it has a body. */
-  private record Letter(Attempt ending, String url, List<String> exceptions, WebhookBody body) {
-    static Letter unsent(Attempt ending) {
-      return new Letter(ending, null, List.of(), null);
+  private record PreparedRequest(Attempt ending, String url, List<String> exceptions, WebhookBody body) {
+    static PreparedRequest unsent(Attempt ending) {
+      return new PreparedRequest(ending, null, List.of(), null);
     }
   }
 
@@ -65,26 +65,26 @@ public final class WebhookPerformer implements Performer {
   public Attempt perform(Action action, CommittedStates states, long nowMillis) {
     long admittedAtMillis =
         isAlwaysTried(action) ? nowMillis : silent.admit(action.task().receiver(), nowMillis);
-    Letter letter = states.newest(state -> read(action, admittedAtMillis, state, nowMillis));
+    PreparedRequest letter = states.newest(state -> read(action, admittedAtMillis, state, nowMillis));
     if (letter.ending != null) {
       return letter.ending;
     }
     String body = Json.text(letter.body);
-    GuardedClient.Outcome outcome =
+    SsrfSafeHttpClient.Outcome outcome =
         client.post(
             letter.url,
             letter.exceptions,
             headers(action.task(), body, nowMillis),
             RequestBody.create(body.getBytes(StandardCharsets.UTF_8), JSON));
-    if (outcome instanceof GuardedClient.Answered answered) {
+    if (outcome instanceof SsrfSafeHttpClient.Answered answered) {
       return answered(action, answered, nowMillis);
     }
-    if (outcome instanceof GuardedClient.Unanswered unanswered) {
+    if (outcome instanceof SsrfSafeHttpClient.Unanswered unanswered) {
       silent.failed(action.task().receiver(), 0, nowMillis);
       return failed(action, unanswered.reason(), 0, nowMillis);
     }
     // A name or an exception can change, so this is tried again too.
-    return failed(action, ((GuardedClient.Refused) outcome).reason(), 0, nowMillis);
+    return failed(action, ((SsrfSafeHttpClient.Refused) outcome).reason(), 0, nowMillis);
   }
 
   /** A person waits for a test, and for what was sent again. Nothing is given up untried. */
@@ -96,22 +96,22 @@ public final class WebhookPerformer implements Performer {
   }
 
   /** The owner and the order come from one state, so no former owner sees a later change. */
-  private Letter read(Action action, long admittedAtMillis, CommittedState state, long nowMillis)
+  private PreparedRequest read(Action action, long admittedAtMillis, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     WebhookFacts<CommittedState.Outdated> facts = WebhookFacts.in(state);
     Optional<Webhook> webhook = facts.find(action.task().receiver());
     Webhook.State now = webhook.map(secrets::stateOf).orElse(Webhook.State.REMOVED);
     if (now != Webhook.State.ON) {
-      return Letter.unsent(Attempt.givenUp(now.words()));
+      return PreparedRequest.unsent(Attempt.givenUp(now.words()));
     }
     if (admittedAtMillis > nowMillis) {
       String note = "Not tried: the receiver is down, or has asked for a pause.";
-      return Letter.unsent(failed(action, note, admittedAtMillis - nowMillis, nowMillis));
+      return PreparedRequest.unsent(failed(action, note, admittedAtMillis - nowMillis, nowMillis));
     }
     Optional<WebhookBody> body = WebhookBody.of(action, state);
     return body.isEmpty()
-        ? Letter.unsent(failed(action, "The order was not found.", 0, nowMillis))
-        : new Letter(null, webhook.get().url(), facts.exceptions(), body.get());
+        ? PreparedRequest.unsent(failed(action, "The order was not found.", 0, nowMillis))
+        : new PreparedRequest(null, webhook.get().url(), facts.exceptions(), body.get());
   }
 
   private Headers headers(Task task, String body, long nowMillis) {
@@ -134,7 +134,7 @@ public final class WebhookPerformer implements Performer {
     }
   }
 
-  private Attempt answered(Action action, GuardedClient.Answered answer, long nowMillis) {
+  private Attempt answered(Action action, SsrfSafeHttpClient.Answered answer, long nowMillis) {
     String webhookId = action.task().receiver();
     String note = "Answered " + answer.status() + ".";
     long pauseMillis =

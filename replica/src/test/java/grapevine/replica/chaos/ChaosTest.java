@@ -30,7 +30,7 @@ class ChaosTest {
 
   @Test
   void a_cut_concerns_one_peer_and_no_front_end() {
-    chaos.order(new ChaosOrder(false, false, List.of("rm2"), Map.of()));
+    chaos.order(new InjectedFaults(false, false, List.of("rm2"), Map.of()));
     chaos.pass("rm2", SOMETHING, passed::addAll);
     assertThat(passed).isEmpty();
     chaos.pass("rm3", SOMETHING, passed::addAll);
@@ -41,14 +41,14 @@ class ChaosTest {
 
   @Test
   void what_is_late_is_bounded_and_the_rest_is_lost() {
-    chaos.order(late(ChaosOrder.DELAY_MILLIS_MAX));
+    chaos.order(late(InjectedFaults.DELAY_MILLIS_MAX));
     for (int i = 0; i < Chaos.LATE_MAX + 2; i++) {
       chaos.pass("rm2", SOMETHING, passed::addAll);
     }
     assertThat(passed).isEmpty();
     assertThat(chaos.dropped()).isEqualTo(2);
 
-    time.advance(Duration.ofMillis(ChaosOrder.DELAY_MILLIS_MAX));
+    time.advance(Duration.ofMillis(InjectedFaults.DELAY_MILLIS_MAX));
     chaos.pass("rm2", SOMETHING, passed::addAll);
     assertThat(passed).hasSize(Chaos.LATE_MAX);
     assertThat(chaos.dropped()).isEqualTo(2);
@@ -77,7 +77,7 @@ class ChaosTest {
     assertThatThrownBy(() -> late(10_001)).isInstanceOf(IllegalArgumentException.class);
   }
 
-  private static ChaosOrder late(int millis) {
-    return new ChaosOrder(false, false, List.of(), Map.of("rm2", millis));
+  private static InjectedFaults late(int millis) {
+    return new InjectedFaults(false, false, List.of(), Map.of("rm2", millis));
   }
 }

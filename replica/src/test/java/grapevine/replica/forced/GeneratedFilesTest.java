@@ -76,21 +76,21 @@ class GeneratedFilesTest {
 
   @Test
   void messages() {
-    ForcedMessage.Kind[] kinds = ForcedMessage.Kind.values();
+    ForcedLogMessage.Kind[] kinds = ForcedLogMessage.Kind.values();
     Fuzz.bytes(
             ROUNDS,
             random ->
-                ForcedMessage.encode(
+                ForcedLogMessage.encode(
                     kinds[random.nextInt(kinds.length)],
                     random.nextLong(),
                     new byte[random.nextInt(20)]))
         .drive(
-            ForcedMessage::decode,
+            ForcedLogMessage::decode,
             IllegalArgumentException.class,
             (bytes, message) -> {
               byte[] body = new byte[message.body().remaining()];
               message.body().duplicate().get(body);
-              assertThat(ForcedMessage.encode(message.kind(), message.number(), body))
+              assertThat(ForcedLogMessage.encode(message.kind(), message.number(), body))
                   .isEqualTo(bytes);
             });
   }
@@ -100,8 +100,8 @@ class GeneratedFilesTest {
     Fuzz.texts(
             ROUNDS, random -> "rm" + random.nextInt(9) + "." + Long.toHexString(random.nextLong()))
         .drive(
-            text -> Peers.member(RaftPeerId.valueOf(text)),
+            text -> RaftPeerIds.member(RaftPeerId.valueOf(text)),
             IllegalArgumentException.class,
-            (text, member) -> assertThat(Peers.member(Peers.id(member))).isEqualTo(member));
+            (text, member) -> assertThat(RaftPeerIds.member(RaftPeerIds.id(member))).isEqualTo(member));
   }
 }

@@ -40,7 +40,7 @@ final class TestNetwork implements AutoCloseable {
     this.repeatRate = repeatRate;
   }
 
-  ForcedTransport of(MemberId from) {
+  ForcedLogTransport of(MemberId from) {
     return (to, message) -> send(from, to, message);
   }
 

@@ -108,14 +108,14 @@ class CallTracerTest {
             callId -> {
               throw new IllegalStateException("damaged data");
             });
-    CompletableFuture<CallPage> answer = tracer.find(CALL).orElseThrow();
+    CompletableFuture<UpdateProgressPage> answer = tracer.find(CALL).orElseThrow();
     tracer.answer(damaged);
     assertThat(answer).isCompletedExceptionally();
     assertThat(found(CALL).receivedAtMillis()).isNull();
   }
 
-  private CallPage found(CallId callId) {
-    CompletableFuture<CallPage> answer = tracer.find(callId).orElseThrow();
+  private UpdateProgressPage found(CallId callId) {
+    CompletableFuture<UpdateProgressPage> answer = tracer.find(callId).orElseThrow();
     tracer.answer(core);
     return answer.join();
   }

@@ -6,15 +6,15 @@ import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.time.VirtualTime;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaStatus;
-import grapevine.replica.input.CallTable;
+import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.status.ReplicaMetrics;
-import grapevine.replica.status.StatusGauge;
+import grapevine.replica.status.OverloadDetector;
 import org.junit.jupiter.api.Test;
 
 /** The bounds of the queue before the readers, which never begin to read here. */
 class QueryReadersTest {
-  private static final CallTable.Origin ORIGIN = new CallTable.Origin(null, 1, 0, 0);
+  private static final InFlightCalls.Origin ORIGIN = new InFlightCalls.Origin(null, 1, 0, 0);
 
   private final VirtualTime time = new VirtualTime();
   private final QueryReaders readers =
@@ -37,7 +37,7 @@ class QueryReadersTest {
   void queries_that_nobody_takes_are_an_overload() {
     assertThat(readers.status(time.nanos())).isEqualTo(ReplicaStatus.ACTIVE);
     assertThat(readers.offer(ORIGIN, Payload.EMPTY)).isTrue();
-    long later = time.nanos() + 2 * StatusGauge.OVERLOADED_NANOS;
+    long later = time.nanos() + 2 * OverloadDetector.OVERLOADED_NANOS;
     assertThat(readers.status(later)).isEqualTo(ReplicaStatus.OVERLOADED);
   }
 }

@@ -2,7 +2,7 @@ package grapevine.replica.opendata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.common.Turns;
+import grapevine.common.RendezvousRanking;
 import grapevine.ordering.places.ProviderFact.AreaWanted;
 import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.ordering.places.Tile;
@@ -16,7 +16,7 @@ class FetchScheduleTest {
   private static final long GRACE = FetchSchedule.GRACE_MILLIS;
   private static final Want WANT = new AreaWanted(Tile.at(54.767, -1.573), NOW);
   private static final List<MemberId> THERE =
-      new Turns("grapevine/provider/1", FetchSchedule.GRACE_MILLIS)
+      new RendezvousRanking("grapevine/provider/1", FetchSchedule.GRACE_MILLIS)
           .ranked(
               WANT.key(),
               List.of(new MemberId("rm1", 1), new MemberId("rm2", 2), new MemberId("rm3", 3)));

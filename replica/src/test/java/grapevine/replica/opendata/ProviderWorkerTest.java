@@ -52,7 +52,7 @@ class ProviderWorkerTest {
   private HostClock clock = time;
   private final List<Asked> asked = new CopyOnWriteArrayList<>();
   private final AtomicLong calls = new AtomicLong(1_000);
-  private volatile Function<Asked, ProviderSource.Fetched> answer = call -> area(call.want);
+  private volatile Function<Asked, ProviderSource.FetchResult> answer = call -> area(call.want);
 
   /** One call of a source. */
   private record Asked(String by, Want want) {}
@@ -70,7 +70,7 @@ class ProviderWorkerTest {
     }
 
     @Override
-    public Fetched fetch(Want want, ProviderWants known) {
+    public FetchResult fetch(Want want, ProviderWants known) {
       Asked call = new Asked(name, want);
       test.asked.add(call);
       return test.answer.apply(call);
@@ -125,7 +125,7 @@ class ProviderWorkerTest {
     answer =
         call ->
             asked.size() == 1
-                ? ProviderSource.Fetched.silenced("osm", silence.toMillis())
+                ? ProviderSource.FetchResult.silenced("osm", silence.toMillis())
                 : area(call.want);
     try (TestCluster cluster = cluster()) {
       want(cluster.link("rm1"), TILE);
@@ -145,8 +145,8 @@ class ProviderWorkerTest {
   void what_the_map_said_is_kept_though_the_agency_wants_to_be_left_alone() {
     answer =
         call ->
-            new ProviderSource.Fetched(
-                area(call.want).facts(), new ProviderSource.Silence("fsa", 60_000), false);
+            new ProviderSource.FetchResult(
+                area(call.want).facts(), new ProviderSource.Backoff("fsa", 60_000), false);
     try (TestCluster cluster = cluster()) {
       want(cluster.link("rm1"), TILE);
       look(cluster, 1);
@@ -161,7 +161,7 @@ class ProviderWorkerTest {
     try (TestCluster cluster = cluster()) {
       want(cluster.link("rm1"), TILE);
       look(cluster, 1);
-      answer = call -> ProviderSource.Fetched.NOTHING;
+      answer = call -> ProviderSource.FetchResult.NOTHING;
       Want other = AreaWanted.now(new Tile(1, 1), clock.millis());
       make(cluster.link("rm2"), other);
       look(cluster, 4);
@@ -189,23 +189,23 @@ class ProviderWorkerTest {
     time.advance(ProviderWorker.PAUSE);
   }
 
-  private ProviderSource.Fetched area(Want want) {
+  private ProviderSource.FetchResult area(Want want) {
     Tile tile = ((AreaWanted) want).tile();
     long now = clock.millis();
-    return ProviderSource.Fetched.of(
+    return ProviderSource.FetchResult.of(
         List.of(
             new RestaurantFound(
                 REAL, "Ann's", 54.7671, -1.5731, List.of("indian"), null, null, null, null, now),
             new AreaLoaded(tile, List.of("osm"), List.of(REAL), now)));
   }
 
-  private static ProviderSource.Fetched hang(CountDownLatch never) {
+  private static ProviderSource.FetchResult hang(CountDownLatch never) {
     try {
       never.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return ProviderSource.Fetched.NOTHING;
+    return ProviderSource.FetchResult.NOTHING;
   }
 
   private void want(TestFrontEnd link, Tile tile) {

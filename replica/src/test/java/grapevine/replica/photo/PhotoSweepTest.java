@@ -22,7 +22,7 @@ class PhotoSweepTest {
   @TempDir private Path data;
   private final Set<String> used = new TreeSet<>();
   private boolean isKeepingUp = true;
-  private Photos photos;
+  private LocalPhotoStore photos;
   private PhotoSweep sweep;
   private Path file;
 
@@ -95,7 +95,7 @@ class PhotoSweepTest {
 
   private void restart() {
     PhotoFiles files = new PhotoFiles(data);
-    photos = new Photos(files, () -> used, bytes -> true);
+    photos = new LocalPhotoStore(files, () -> used, bytes -> true);
     sweep = new PhotoSweep(photos, files, () -> isKeepingUp);
   }
 

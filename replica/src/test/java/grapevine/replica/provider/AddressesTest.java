@@ -5,9 +5,9 @@ import static grapevine.replica.provider.TestProviders.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.replica.provider.PostcodeAddresses.Address;
-import grapevine.replica.provider.ProviderResult.Absence;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Found;
-import grapevine.replica.provider.ProviderResult.NotThere;
+import grapevine.replica.provider.ProviderResult.NotFound;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +48,7 @@ class AddressesTest {
   @Test
   void the_map_need_not_know_a_postcode() {
     serve();
-    assertThat(ask()).isEqualTo(new NotThere<>(Absence.UNKNOWN));
+    assertThat(ask()).isEqualTo(new NotFound<>(NotFoundReason.UNKNOWN));
   }
 
   @Test

@@ -10,7 +10,7 @@ class CoordinatesTest {
   void the_circle_of_a_tile_covers_it() {
     Coordinates corner = new Coordinates(49.9, -6.3);
     assertThat(Coordinates.centreOf(corner.tile()).metresTo(corner))
-        .isLessThan(Overpass.RADIUS_METRES);
+        .isLessThan(OverpassClient.RADIUS_METRES);
   }
 
   @Test

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
-import grapevine.replica.provider.FoundRestaurant.Offer;
-import grapevine.replica.provider.ProviderResult.Absence;
+import grapevine.replica.provider.OsmRestaurant.Availability;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
-import grapevine.replica.provider.ProviderResult.NotThere;
+import grapevine.replica.provider.ProviderResult.NotFound;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,8 +36,8 @@ class ExamplesTest {
 
   static {
     postcode("lookup_200", "DH1 3LE", placed("DH1 3LE", 54.767, -1.573, false));
-    postcode("lookup_404_not_found", "DH9 9ZZ", new NotThere<>(Absence.UNKNOWN));
-    postcode("lookup_404_invalid", "DH1 3LE", new NotThere<>(Absence.MALFORMED));
+    postcode("lookup_404_not_found", "DH9 9ZZ", new NotFound<>(NotFoundReason.UNKNOWN));
+    postcode("lookup_404_invalid", "DH1 3LE", new NotFound<>(NotFoundReason.MALFORMED));
     postcode("lookup_404_terminated", "E1W 1UU", placed("E1W 1UU", 51.508774, -0.051135, true));
     postcode("terminated_200", "E1W 1UU", placed("E1W 1UU", 51.508774, -0.051135, true));
     postcode("lookup_200_no_coordinates", "JE2 3AB", found("JE2 3AB", null, false));
@@ -70,12 +70,12 @@ class ExamplesTest {
     overpass("status_200", failed(FailureReason.WRONG_TYPE));
     hygiene(
         "establishments_200",
-        new Found<>(new HygieneArea(TILE, ratings(), false, NOW_AND_A_SECOND)));
+        new Found<>(new AreaHygieneRatings(TILE, ratings(), false, NOW_AND_A_SECOND)));
     hygiene("establishments_200_takeaway", rated(900010, "Example Pizza & Kebab", "4"));
     hygiene("establishments_200_scotland", new Found<>(scotland()));
     hygiene(
         "establishments_200_empty",
-        new Found<>(new HygieneArea(TILE, List.of(), false, NOW_AND_A_SECOND)));
+        new Found<>(new AreaHygieneRatings(TILE, List.of(), false, NOW_AND_A_SECOND)));
     hygiene("business_types_200", failed(FailureReason.MALFORMED));
     hygiene("error_404_no_version_header", failed(FailureReason.WRONG_TYPE));
     hygiene("error_503_html", failed(FailureReason.SERVER_ERROR));
@@ -138,7 +138,7 @@ class ExamplesTest {
         test.server.enqueue(first.response(manyPages).build());
       }
       test.serve("fsa/establishments_200_takeaway.json");
-      Found<HygieneArea> found = (Found<HygieneArea>) test.providers.hygiene().near(TILE);
+      Found<AreaHygieneRatings> found = (Found<AreaHygieneRatings>) test.providers.hygiene().near(TILE);
       assertThat(found.value().inspections()).hasSize(5);
       assertThat(found.value().isTruncated()).isTrue();
       assertThat(sent(test).getTarget()).isEqualTo(page(1, 1));
@@ -163,7 +163,7 @@ class ExamplesTest {
     try (TestProviders test = new TestProviders()) {
       Example outcode = Example.of("postcodes.io/outcode_404.json");
       test.server.enqueue(outcode.response("{}").build());
-      assertThat(test.providers.hygiene().inspection(1)).isEqualTo(new NotThere<>(Absence.UNKNOWN));
+      assertThat(test.providers.hygiene().inspection(1)).isEqualTo(new NotFound<>(NotFoundReason.UNKNOWN));
       test.serve("fsa/establishment_200.json");
       assertThat(test.providers.hygiene().inspection(1)).isEqualTo(failed(FailureReason.MALFORMED));
     }
@@ -218,89 +218,89 @@ class ExamplesTest {
             NOW));
   }
 
-  private static FoundArea area(Tile tile, List<FoundRestaurant> restaurants) {
-    return new FoundArea(tile, restaurants, false, NOW);
+  private static AreaRestaurants area(Tile tile, List<OsmRestaurant> restaurants) {
+    return new AreaRestaurants(tile, restaurants, false, NOW);
   }
 
   /** The fifth is tagged as closed for good. */
-  private static List<FoundRestaurant> restaurants() {
+  private static List<OsmRestaurant> restaurants() {
     return List.of(
-        new FoundRestaurant(
+        new OsmRestaurant(
             "node/9000000001",
             "Example Kitchen One",
             new Coordinates(54.7757, -1.5768),
             List.of("indian", "bangladeshi"),
             "Mo-Th 17:00-23:00; Fr-Sa 17:00-00:30; Su 17:00-22:30",
-            Offer.YES,
-            Offer.YES,
+            Availability.YES,
+            Availability.YES,
             List.of(900001L)),
-        new FoundRestaurant(
+        new OsmRestaurant(
             "node/9000000002",
             "Example Pizza & Kebab",
             new Coordinates(54.7741, -1.5802),
             List.of("pizza", "kebab", "burger"),
             "16:00-03:00",
-            Offer.ONLY,
-            Offer.UNKNOWN,
+            Availability.ONLY,
+            Availability.UNKNOWN,
             List.of()),
-        new FoundRestaurant(
+        new OsmRestaurant(
             "relation/90000004",
             "Example Noodle Court",
             new Coordinates(54.7688, -1.5721),
             List.of(),
             "24/7",
-            Offer.UNKNOWN,
-            Offer.UNKNOWN,
+            Availability.UNKNOWN,
+            Availability.UNKNOWN,
             List.of()),
-        new FoundRestaurant(
+        new OsmRestaurant(
             "way/900000003",
             "Example Cantina",
             new Coordinates(54.7703, -1.5755),
             List.of("latin_american"),
             "Tu-Su 12:00-14:30,17:30-22:00; Mo off; PH off",
-            Offer.UNKNOWN,
-            Offer.UNKNOWN,
+            Availability.UNKNOWN,
+            Availability.UNKNOWN,
             List.of()));
   }
 
-  private static List<Inspection> ratings() {
+  private static List<HygieneInspection> ratings() {
     return List.of(
-        new Inspection(
+        new HygieneInspection(
             900001,
             "Example Kitchen One",
             new HygieneRating("5", "2025-06-12"),
             new Coordinates(54.7751, -1.5772)),
-        new Inspection(
+        new HygieneInspection(
             900002,
             "Example Spice House",
             new HygieneRating("2", "2024-11-03"),
             new Coordinates(54.7733, -1.5741)),
-        new Inspection(
+        new HygieneInspection(
             900003,
             "Example Cafe Awaiting",
             new HygieneRating("AwaitingInspection", null),
             new Coordinates(54.7769, -1.5803)),
-        new Inspection(
+        new HygieneInspection(
             900004, "Example Home Caterer", new HygieneRating("Exempt", "2023-02-26"), null));
   }
 
   private static ProviderResult<?> rated(long id, String name, String value) {
-    Inspection rating =
-        new Inspection(
+    HygieneInspection rating =
+        new HygieneInspection(
             id, name, new HygieneRating(value, "2025-01-20"), new Coordinates(54.7772, -1.5808));
-    return new Found<>(new HygieneArea(TILE, List.of(rating), false, NOW_AND_A_SECOND));
+    return new Found<>(new AreaHygieneRatings(TILE, List.of(rating), false, NOW_AND_A_SECOND));
   }
 
-  private static HygieneArea scotland() {
-    return new HygieneArea(
+  private static AreaHygieneRatings scotland() {
+    return new AreaHygieneRatings(
         TILE,
         List.of(
-            new Inspection(
+            new HygieneInspection(
                 900020,
                 "Example Bistro",
                 new HygieneRating("Pass", "2024-10-12"),
                 new Coordinates(57.1423, -2.0923)),
-            new Inspection(
+            new HygieneInspection(
                 900021,
                 "Example Bar",
                 new HygieneRating("Improvement Required", "2024-03-11"),

@@ -82,10 +82,10 @@ class GarbageTest {
   }
 
   private static void assertBounded(Object value) {
-    if (value instanceof FoundArea area) {
+    if (value instanceof AreaRestaurants area) {
       assertThat(area.restaurants()).hasSizeLessThanOrEqualTo(200);
       area.restaurants().forEach(found -> assertClean(found.name()));
-    } else if (value instanceof Inspection inspection) {
+    } else if (value instanceof HygieneInspection inspection) {
       assertClean(inspection.name());
       assertThat(inspection.fhrsId()).isEqualTo(900001);
     } else {
@@ -95,18 +95,18 @@ class GarbageTest {
 
   private static void assertClean(String text) {
     assertThat(text.length()).isLessThanOrEqualTo(Bounds.NAME_CHARS);
-    assertThat(text).isEqualTo(CleanText.of(text, Bounds.NAME_CHARS));
+    assertThat(text).isEqualTo(TextSanitizer.of(text, Bounds.NAME_CHARS));
   }
 
   /** As many calls as there are rounds. */
-  private static Limits unlimited(Limits limits) {
-    return new Limits(
+  private static ProviderLimits unlimited(ProviderLimits limits) {
+    return new ProviderLimits(
         TestProviders.PATIENCE,
         TestProviders.PATIENCE,
         limits.bodyBytes(),
-        Limits.Retry.NEVER,
-        new Limits.Pace(0, 1, 0, 1, ROUNDS),
-        new Limits.Breaking(2 * ROUNDS, 0, limits.breaking().open(), limits.breaking().openMax()),
+        ProviderLimits.Retry.NEVER,
+        new ProviderLimits.RateLimit(0, 1, 0, 1, ROUNDS),
+        new ProviderLimits.CircuitBreakerSettings(2 * ROUNDS, 0, limits.breaking().open(), limits.breaking().openMax()),
         false);
   }
 }

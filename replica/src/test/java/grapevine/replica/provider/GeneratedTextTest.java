@@ -34,11 +34,11 @@ class GeneratedTextTest {
   void names() {
     Fuzz.texts(ROUNDS, random -> "The <b>Bun</b> &\u202e Caf\u00e9 " + random.nextInt(100))
         .drive(
-            text -> CleanText.of(text, Bounds.NAME_CHARS),
+            text -> TextSanitizer.of(text, Bounds.NAME_CHARS),
             Fuzz.Never.class,
             (text, name) -> {
               assertThat(name.length()).isLessThanOrEqualTo(Bounds.NAME_CHARS);
-              assertThat(CleanText.of(name, Bounds.NAME_CHARS)).isEqualTo(name);
+              assertThat(TextSanitizer.of(name, Bounds.NAME_CHARS)).isEqualTo(name);
             });
   }
 

@@ -3,16 +3,16 @@ package grapevine.replica.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.places.HygieneRating;
-import grapevine.replica.provider.FoundRestaurant.Offer;
+import grapevine.replica.provider.OsmRestaurant.Availability;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A rating is joined to a restaurant by the id that the map tells, if it can be its. */
 class RatedRestaurantTest {
   private static final Coordinates HERE = new Coordinates(54.767, -1.573);
-  private static final Inspection OLD = rating("3", "2020-01-01", HERE);
-  private static final Inspection NEW = rating("5", "2025-01-01", HERE);
-  private static final Inspection UNDATED = rating("Exempt", null, null);
+  private static final HygieneInspection OLD = rating("3", "2020-01-01", HERE);
+  private static final HygieneInspection NEW = rating("5", "2025-01-01", HERE);
+  private static final HygieneInspection UNDATED = rating("Exempt", null, null);
 
   @Test
   void a_restaurant_gets_the_rating_of_its_id() {
@@ -46,20 +46,20 @@ class RatedRestaurantTest {
     assertThat(unrated.fhrsId()).isEqualTo(6L);
   }
 
-  private static HygieneRating joined(Long fhrsId, Inspection... ratings) {
+  private static HygieneRating joined(Long fhrsId, HygieneInspection... ratings) {
     return joinedWith(fhrsId == null ? List.of() : List.of(fhrsId), ratings).rating();
   }
 
-  private static RatedRestaurant joinedWith(List<Long> fhrsIds, Inspection... ratings) {
-    FoundRestaurant restaurant =
-        new FoundRestaurant("node/1", "One", HERE, List.of(), "", Offer.YES, Offer.NO, fhrsIds);
+  private static RatedRestaurant joinedWith(List<Long> fhrsIds, HygieneInspection... ratings) {
+    OsmRestaurant restaurant =
+        new OsmRestaurant("node/1", "One", HERE, List.of(), "", Availability.YES, Availability.NO, fhrsIds);
     List<RatedRestaurant> joined = RatedRestaurant.join(List.of(restaurant), List.of(ratings));
     assertThat(joined).hasSize(1);
     assertThat(joined.get(0).restaurant()).isEqualTo(restaurant);
     return joined.get(0);
   }
 
-  private static Inspection rating(String value, String date, Coordinates place) {
-    return new Inspection(7, "One", new HygieneRating(value, date), place);
+  private static HygieneInspection rating(String value, String date, Coordinates place) {
+    return new HygieneInspection(7, "One", new HygieneRating(value, date), place);
   }
 }

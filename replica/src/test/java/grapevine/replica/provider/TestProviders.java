@@ -37,7 +37,7 @@ public final class TestProviders implements AutoCloseable {
     this(TestProviders::patient);
   }
 
-  TestProviders(UnaryOperator<Limits> adjustment) {
+  TestProviders(UnaryOperator<ProviderLimits> adjustment) {
     try {
       server.start();
     } catch (IOException e) {
@@ -47,20 +47,20 @@ public final class TestProviders implements AutoCloseable {
   }
 
   /** Time limits for tests of those that are kept to the end; the rest as in production. */
-  static Limits hasty(Limits limits) {
-    return new Limits(
+  static ProviderLimits hasty(ProviderLimits limits) {
+    return new ProviderLimits(
         Duration.ofMillis(300),
         Duration.ofMillis(300),
         limits.bodyBytes(),
-        limits.retry().isWanted() ? new Limits.Retry(true, 10, 20) : Limits.Retry.NEVER,
+        limits.retry().isWanted() ? new ProviderLimits.Retry(true, 10, 20) : ProviderLimits.Retry.NEVER,
         limits.pace(),
         limits.breaking(),
         limits.stopsWhenRefused());
   }
 
   /** Time limits that a busy machine does not reach; the rest as in production. */
-  static Limits patient(Limits limits) {
-    return new Limits(
+  static ProviderLimits patient(ProviderLimits limits) {
+    return new ProviderLimits(
         PATIENCE,
         PATIENCE,
         limits.bodyBytes(),

@@ -29,16 +29,16 @@ class UntrustedTextTest {
   @ParameterizedTest
   @MethodSource("texts")
   void text_is_made_harmless(String text, String clean) {
-    assertThat(CleanText.of(text, 100)).isEqualTo(clean);
-    assertThat(CleanText.of(clean, 100)).isEqualTo(clean);
+    assertThat(TextSanitizer.of(text, 100)).isEqualTo(clean);
+    assertThat(TextSanitizer.of(clean, 100)).isEqualTo(clean);
   }
 
   @Test
   void text_ends_where_its_limit_is_and_never_inside_a_character() {
-    assertThat(CleanText.of("x".repeat(1_000_000), 100)).hasSize(100);
-    assertThat(CleanText.of("xx\ud83c\udf55", 3)).isEqualTo("xx");
-    assertThat(CleanText.of("xx\ud83c\udf55", 4)).isEqualTo("xx\ud83c\udf55");
-    assertThat(CleanText.of("\u0000\u202e ", 100)).isEmpty();
+    assertThat(TextSanitizer.of("x".repeat(1_000_000), 100)).hasSize(100);
+    assertThat(TextSanitizer.of("xx\ud83c\udf55", 3)).isEqualTo("xx");
+    assertThat(TextSanitizer.of("xx\ud83c\udf55", 4)).isEqualTo("xx\ud83c\udf55");
+    assertThat(TextSanitizer.of("\u0000\u202e ", 100)).isEmpty();
   }
 
   @Test
@@ -55,9 +55,9 @@ class UntrustedTextTest {
             .replace("\"lat\":54.7688", "\"lat\":53.1");
     try (TestProviders test = new TestProviders()) {
       test.server.enqueue(around.response(body).build());
-      FoundArea area = (FoundArea) ((Found<?>) test.ask(ProviderId.OVERPASS)).value();
+      AreaRestaurants area = (AreaRestaurants) ((Found<?>) test.ask(ProviderId.OVERPASS)).value();
       assertThat(area.restaurants()).hasSize(1);
-      FoundRestaurant found = area.restaurants().get(0);
+      OsmRestaurant found = area.restaurants().get(0);
       assertThat(found.name()).startsWith("Aimg src=x onerror=yzzz").hasSize(100);
       assertThat(found.cuisines()).hasSize(10).startsWith("a", "b_c", "x");
       assertThat(found.fhrsIds()).containsExactly(900001L, 900002L);

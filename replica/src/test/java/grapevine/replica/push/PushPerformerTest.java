@@ -25,7 +25,7 @@ import grapevine.ordering.webhooks.SetAddressExceptions;
 import grapevine.protocol.CallId;
 import grapevine.replica.StateInMemory;
 import grapevine.replica.TestCluster;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.webhook.Till;
 import java.time.Duration;
 import java.util.Base64;
@@ -46,7 +46,7 @@ class PushPerformerTest {
   private static final long PLACED_AT = Rfc3339.toMillis("2026-11-21T18:00:00Z");
 
   @AutoClose private final Till service = new Till();
-  @AutoClose private final GuardedClient client = service.client();
+  @AutoClose private final SsrfSafeHttpClient client = service.client();
   private final StateInMemory state = new StateInMemory();
   private final PushPerformer performer = new PushPerformer(new VapidKey(TestCluster.KEY), client);
   private long now = PLACED_AT;

@@ -2,7 +2,7 @@ package grapevine.replica.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -16,10 +16,10 @@ import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** {@code DestinationTest} has the ranges of addresses. Every URL here leads to the test's port. */
+/** {@code OutboundDestinationTest} has the ranges of addresses. Every URL here leads to the test's port. */
 class GuardedClientTest {
   @AutoClose private final Till till = new Till();
-  @AutoClose private GuardedClient client = till.client();
+  @AutoClose private SsrfSafeHttpClient client = till.client();
 
   @Test
   void an_address_that_is_not_public_is_refused_before_any_connection() {
@@ -36,7 +36,7 @@ class GuardedClientTest {
             "ann@127.0.0.1")) {
       for (String scheme : List.of("https", "http")) {
         String url = scheme + "://" + host + ":" + till.port() + "/";
-        assertThat(post(url, List.of())).as(url).isInstanceOf(GuardedClient.Refused.class);
+        assertThat(post(url, List.of())).as(url).isInstanceOf(SsrfSafeHttpClient.Refused.class);
       }
     }
     assertThat(till.lookUps).containsExactly(Till.NAME);
@@ -66,16 +66,16 @@ class GuardedClientTest {
     String url = till.url("/").replace("http:", "https:");
     assertThat(post(url, till.exception()))
         .isEqualTo(
-            new GuardedClient.Unanswered(
+            new SsrfSafeHttpClient.Unanswered(
                 "No secure connection was made. Check the receiver's certificate."));
     client.close();
     client =
         till.client(
             new OkHttpClient.Builder()
                 .sslSocketFactory(trust.sslSocketFactory(), trust.trustManager()));
-    assertThat(post(url, till.exception())).isInstanceOf(GuardedClient.Answered.class);
+    assertThat(post(url, till.exception())).isInstanceOf(SsrfSafeHttpClient.Answered.class);
 
-    assertThat(post(url, List.of())).isInstanceOf(GuardedClient.Refused.class);
+    assertThat(post(url, List.of())).isInstanceOf(SsrfSafeHttpClient.Refused.class);
 
     assertThat(till.requests).filteredOn(request -> request.getMethod().equals("POST")).hasSize(1);
   }
@@ -119,14 +119,14 @@ class GuardedClientTest {
     till.answer(request -> Till.status(200).status("HTTP/7.7 200 private words").build());
 
     assertThat(post(till.url("/"), till.exception()))
-        .isEqualTo(new GuardedClient.Unanswered("The connection failed."));
+        .isEqualTo(new SsrfSafeHttpClient.Unanswered("The connection failed."));
   }
 
   private int status() {
-    return ((GuardedClient.Answered) post(till.url("/"), till.exception())).status();
+    return ((SsrfSafeHttpClient.Answered) post(till.url("/"), till.exception())).status();
   }
 
-  private GuardedClient.Outcome post(String url, List<String> exceptions) {
+  private SsrfSafeHttpClient.Outcome post(String url, List<String> exceptions) {
     return client.post(url, exceptions, Headers.of(), RequestBody.create(new byte[1], null));
   }
 }

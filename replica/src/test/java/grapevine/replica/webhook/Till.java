@@ -12,7 +12,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.protocol.CallId;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -111,12 +111,12 @@ public final class Till implements AutoCloseable {
     return List.of(NAME + ":" + port());
   }
 
-  public GuardedClient client() {
+  public SsrfSafeHttpClient client() {
     return client(new OkHttpClient.Builder());
   }
 
-  GuardedClient client(OkHttpClient.Builder network) {
-    return new GuardedClient(
+  SsrfSafeHttpClient client(OkHttpClient.Builder network) {
+    return new SsrfSafeHttpClient(
         name -> {
           lookUps.add(name);
           return List.of(InetAddress.getLoopbackAddress());

@@ -18,7 +18,7 @@ import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.protocol.CallId;
 import grapevine.replica.StateInMemory;
 import grapevine.replica.TestCluster;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +36,7 @@ class WebhookPerformerTest {
   private static final String ID = Webhook.idOf(Hash128.of(REGISTERED));
 
   @AutoClose private final Till till = new Till();
-  @AutoClose private final GuardedClient client = till.client();
+  @AutoClose private final SsrfSafeHttpClient client = till.client();
   private final StateInMemory state = new StateInMemory();
   private WebhookPerformer performer = new WebhookPerformer(new WebhookSecrets(KEY), client);
   // The library's verifier reads the system's clock.
@@ -119,10 +119,10 @@ class WebhookPerformerTest {
     till.answer(request -> Till.status(502).build());
     IntStream.range(0, 100)
         .forEach(i -> assertThat(perform(0).ending()).isEqualTo(Attempt.Ending.FAILED));
-    assertThat(till.requests).hasSize(SilentReceivers.FAILURES_MAX);
-    now += SilentReceivers.PROBE_MILLIS;
+    assertThat(till.requests).hasSize(ReceiverCircuitBreaker.FAILURES_MAX);
+    now += ReceiverCircuitBreaker.PROBE_MILLIS;
     IntStream.range(0, 100).forEach(i -> perform(1));
-    assertThat(till.requests).hasSize(SilentReceivers.FAILURES_MAX + 1);
+    assertThat(till.requests).hasSize(ReceiverCircuitBreaker.FAILURES_MAX + 1);
 
     till.answer(request -> Till.status(200).build());
     Action sentAgain = new Action(task(), Action.State.TAKEN, 5, 0, now, now, "rm1", false, null);

@@ -19,7 +19,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.replica.TestCluster;
 import grapevine.replica.TestFrontEnd;
-import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.outside.SsrfSafeHttpClient;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +93,7 @@ class WebhooksInClusterTest {
   }
 
   /** Its calls name the member, and have no time limit. So only an answer or a stop ends one. */
-  private GuardedClient clientOf(String member) {
+  private SsrfSafeHttpClient clientOf(String member) {
     return till.client(
         new OkHttpClient.Builder()
             .addInterceptor(

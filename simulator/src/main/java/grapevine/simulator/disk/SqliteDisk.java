@@ -1,6 +1,6 @@
 package grapevine.simulator.disk;
 
-import grapevine.database.NewCluster;
+import grapevine.database.ClusterRestore;
 import grapevine.database.QueryReader;
 import grapevine.database.ReplicaDatabase;
 import grapevine.database.SnapshotInstall;
@@ -70,7 +70,7 @@ public final class SqliteDisk implements Disk {
   }
 
   /** Creates a disk of a cluster that is restored from a backup. */
-  public static SqliteDisk restored(Path parent, MemberId me, NewCluster cluster) {
+  public static SqliteDisk restored(Path parent, MemberId me, ClusterRestore cluster) {
     SqliteDisk disk = new SqliteDisk(parent, me);
     cluster.plant(disk.directory, me);
     return disk;

@@ -1,9 +1,9 @@
 package grapevine.simulator.world;
 
 import grapevine.common.Json;
-import grapevine.common.release.ClusterLevel;
+import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
-import grapevine.common.release.LevelRise;
+import grapevine.common.release.FeatureLevelUpgrade;
 import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.DurableState;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /**
  * Simulates an upgrade: which release each machine runs, and how the cluster raises its feature
- * level (R26). Does for all processes what {@code ReleaseWatch} does for a real one, with the same
+ * level (R26). Does for all processes what {@code ReleaseMonitor} does for a real one, with the same
  * rule. Operators replace one process after the other. They sometimes go back to the old release,
  * as long as another process still runs it.
  */
@@ -43,7 +43,7 @@ public final class Releases implements Probe {
   private World world;
 
   /** What a process has learned since its start. */
-  private record Running(int epoch, ClusterLevel level, LevelRise rise) {}
+  private record Running(int epoch, ClusterFeatureLevel level, FeatureLevelUpgrade rise) {}
 
   /**
    * @param checkers get the feature level that each replica manager knows
@@ -141,11 +141,11 @@ public final class Releases implements Probe {
     Machine<?> machine = world.machine(name);
     Running known = running.get(name);
     if (known == null || known.epoch != machine.epoch()) {
-      ClusterLevel level =
+      ClusterFeatureLevel level =
           machine instanceof ReplicaMachine replica
-              ? new ClusterLevel(installedOn(name), () -> executedBy(replica.member()))
-              : new ClusterLevel(installedOn(name));
-      known = new Running(machine.epoch(), level, new LevelRise());
+              ? new ClusterFeatureLevel(installedOn(name), () -> executedBy(replica.member()))
+              : new ClusterFeatureLevel(installedOn(name));
+      known = new Running(machine.epoch(), level, new FeatureLevelUpgrade());
       running.put(name, known);
     }
     return known;

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -49,7 +49,7 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
 
     private static void require(String field, Object value, boolean isNeeded, boolean isAllowed) {
       if (value == null ? isNeeded : !isAllowed) {
-        throw new FieldRefused(
+        throw new InvalidFieldException(
             field,
             field + (value == null ? " is required" : " must be left out") + " for this purpose");
       }

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.UniqueName;
@@ -28,7 +28,7 @@ final class LoginAttempts {
   static final int ENTRIES_MAX = 20_000;
 
   private final LongSupplier nowMillis;
-  private final Map<String, Window> windows = LastUsed.map(ENTRIES_MAX);
+  private final Map<String, Window> windows = LruMaps.map(ENTRIES_MAX);
 
   private record Window(long sinceMillis, int failures) {}
 

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.api.WorkerPool;
 import grapevine.frontend.password.Argon2id;
@@ -60,7 +60,7 @@ public final class Passwords {
           "password must have " + CHARS_MIN + " to " + CHARS_MAX + " characters");
     }
     if (CommonPasswords.has(password)) {
-      throw new FieldRefused(
+      throw new InvalidFieldException(
           "password",
           "This password is one of the most common, so it is easy to guess. Choose another, such as three words.");
     }

@@ -3,7 +3,7 @@ package grapevine.frontend.api.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
+import grapevine.common.InvalidJsonException;
 import grapevine.frontend.cluster.ReplicaPort;
 import java.time.Duration;
 import java.util.List;
@@ -115,7 +115,7 @@ final class ReplicaDetails {
           && Json.read(answer.body(), JsonNode.class) instanceof ObjectNode page) {
         return page;
       }
-    } catch (JsonRefused e) {
+    } catch (InvalidJsonException e) {
       throw new IllegalStateException("not a status page", e);
     }
     throw new IllegalStateException("the status page answered " + answer.status());

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.contacts;
 
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.deliveries.OfferArea;
@@ -34,17 +34,17 @@ record SubscriptionRequest(
     Bounds.optional("postcode", postcode, Bounds.ID_CHARS);
     Bounds.optional("districts", districts, Bounds.TEXT_CHARS);
     if ((purpose == PushSubscription.Purpose.KITCHEN) != (restaurantId != null)) {
-      throw new FieldRefused(
+      throw new InvalidFieldException(
           "restaurantId", "restaurantId is required for KITCHEN, and only for that");
     }
     if (postcode != null && districts != null) {
-      throw new FieldRefused("districts", "districts cannot be combined with postcode");
+      throw new InvalidFieldException("districts", "districts cannot be combined with postcode");
     }
     if (purpose != PushSubscription.Purpose.COURIER && (postcode != null || districts != null)) {
-      throw new FieldRefused("purpose", "only COURIER can have a postcode or districts");
+      throw new InvalidFieldException("purpose", "only COURIER can have a postcode or districts");
     }
     if (withinMetres != null && postcode == null) {
-      throw new FieldRefused("withinMetres", "withinMetres needs a postcode");
+      throw new InvalidFieldException("withinMetres", "withinMetres needs a postcode");
     }
     if (withinMetres != null) {
       Bounds.number("withinMetres", withinMetres, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
@@ -57,7 +57,7 @@ record SubscriptionRequest(
         Bounds.required(field, text, Bounds.ID_CHARS).replace('+', '-').replace('/', '_');
     String bare = urlSafe.replaceFirst("={1,2}$", "");
     if (!bare.matches("[\\w-]{" + (length * 4 + 2) / 3 + "}")) {
-      throw new FieldRefused(
+      throw new InvalidFieldException(
           field, field + " must be " + length + " bytes in base64url, as the browser gives it");
     }
     return bare;

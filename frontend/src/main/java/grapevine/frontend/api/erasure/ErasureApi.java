@@ -1,6 +1,6 @@
 package grapevine.frontend.api.erasure;
 
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -51,10 +51,10 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
                 .map(id -> Bounds.required("orderIds", id, Bounds.ID_CHARS).strip())
                 .toList();
         if (orderIds.isEmpty()) {
-          throw new FieldRefused("orderIds", "Name at least one order.");
+          throw new InvalidFieldException("orderIds", "Name at least one order.");
         }
       } else if (wholeCustomer != null) {
-        throw new FieldRefused("orderIds", "wholeCustomer needs orderIds.");
+        throw new InvalidFieldException("orderIds", "wholeCustomer needs orderIds.");
       }
       if (Stream.of(password, account, orderIds).filter(Objects::nonNull).count() > 1) {
         throw new IllegalArgumentException("Send only one of password, account and orderIds.");

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.mail;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
@@ -43,7 +43,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
       try {
         email = TypedEmail.parse(email);
       } catch (IllegalArgumentException e) {
-        throw new FieldRefused("email", e.getMessage());
+        throw new InvalidFieldException("email", e.getMessage());
       }
     }
 

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.orders;
 
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.places.OpenDataQueries;
@@ -15,7 +15,7 @@ public final class OrderRoutes {
       CallHandler calls,
       OperatorRights operators,
       OpenDataQueries openData,
-      GuestSigner guests) {
+      GuestIdSigner guests) {
     QuoteCache quotes = new QuoteCache(calls);
     new QuoteApi(calls, openData, quotes).addTo(router);
     PlaceOrderApi placing = new PlaceOrderApi(calls, openData, quotes);

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.orders;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.ordering.orders.OrderQuery;
@@ -38,7 +38,7 @@ final class QuoteCache {
   private final CallHandler calls;
 
   /** Most entries are used once, right after they are made, so the newest must stay. */
-  private final Map<Key, Priced> priced = LastUsed.map(BASKETS_MAX);
+  private final Map<Key, Priced> priced = LruMaps.map(BASKETS_MAX);
 
   QuoteCache(CallHandler calls) {
     this.calls = calls;

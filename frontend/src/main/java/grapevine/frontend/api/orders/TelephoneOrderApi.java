@@ -1,7 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * placed like any other, but is accepted at once.
  */
 record TelephoneOrderApi(
-    CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData, GuestSigner guests) {
+    CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData, GuestIdSigner guests) {
   private static final int NATIONAL_DIGITS = 10;
 
   void addTo(Router router) {

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.payments;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.frontend.api.ClusterCall;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 final class HoldQuestions {
   private static final int ORDERS_MAX = 2_000;
 
-  private final Map<String, CompletableFuture<Void>> byOrder = LastUsed.map(ORDERS_MAX);
+  private final Map<String, CompletableFuture<Void>> byOrder = LruMaps.map(ORDERS_MAX);
 
   /** Asks, unless the question is under way or decided. */
   CompletableFuture<Void> ask(ClusterCall call, String orderId) {

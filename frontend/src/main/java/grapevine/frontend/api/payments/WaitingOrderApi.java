@@ -1,6 +1,6 @@
 package grapevine.frontend.api.payments;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
@@ -32,7 +32,7 @@ final class WaitingOrderApi {
   private final HoldQuestions holds;
 
   /** How often each order was checked, by order and span of time. */
-  private final Map<String, Integer> checks = LastUsed.map(SPANS_MAX);
+  private final Map<String, Integer> checks = LruMaps.map(SPANS_MAX);
 
   WaitingOrderApi(CallHandler calls, HoldQuestions holds) {
     this.calls = calls;

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.photos;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class UploadLimits {
   private final LongSupplier nanos;
 
   /** When a restaurant's uploads so far would be done, had they come one in each interval. */
-  private final Map<String, Long> doneNanos = LastUsed.map(RESTAURANTS_MAX);
+  private final Map<String, Long> doneNanos = LruMaps.map(RESTAURANTS_MAX);
 
   private final Map<String, Long> heldBytes = new HashMap<>();
   private long allHeldBytes;

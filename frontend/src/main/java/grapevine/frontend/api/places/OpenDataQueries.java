@@ -1,6 +1,6 @@
 package grapevine.frontend.api.places;
 
-import grapevine.common.LastUsed;
+import grapevine.common.LruMaps;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
@@ -38,7 +38,7 @@ public final class OpenDataQueries {
 
   private final HostClock clock;
   private final Semaphore places = new Semaphore(WAITING_MAX);
-  private final Map<String, Long> wantedAt = LastUsed.map(REMEMBERED);
+  private final Map<String, Long> wantedAt = LruMaps.map(REMEMBERED);
   private long minute;
   private int wantedThisMinute;
 

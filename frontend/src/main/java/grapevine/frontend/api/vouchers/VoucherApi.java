@@ -1,7 +1,7 @@
 package grapevine.frontend.api.vouchers;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
@@ -52,7 +52,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
     VoucherRequest {
       code = new IssueVoucher(TypedVoucher.clean(code), discountPence, limit).code();
       if (limitPerCustomer != null && (limitPerCustomer < 1 || limitPerCustomer > limit)) {
-        throw new FieldRefused("limitPerCustomer", "limitPerCustomer must be from 1 to limit");
+        throw new InvalidFieldException("limitPerCustomer", "limitPerCustomer must be from 1 to limit");
       }
     }
 

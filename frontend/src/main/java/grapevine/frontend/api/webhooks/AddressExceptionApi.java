@@ -1,6 +1,6 @@
 package grapevine.frontend.api.webhooks;
 
-import grapevine.common.net.Destination;
+import grapevine.common.net.OutboundDestination;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -48,7 +48,7 @@ record AddressExceptionApi(CallHandler calls, OperatorRights operators) {
     Set<String> clean = new LinkedHashSet<>();
     for (int i = 0; i < typed.size(); i++) {
       try {
-        clean.add(Destination.exception(typed.get(i)));
+        clean.add(OutboundDestination.exception(typed.get(i)));
       } catch (IllegalArgumentException e) {
         throw ProblemCode.FIELD_INVALID.refusedAt(
             "/addresses/" + i, "Exception " + (i + 1) + " is wrong. " + e.getMessage());

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.webhooks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.FieldRefused;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallableUrl;
@@ -61,7 +61,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       url = Bounds.required("url", url, Webhook.URL_CHARS_MAX).strip();
       if (types != null && types.isEmpty()) {
-        throw new FieldRefused("types", "types must name at least one, or be left out for all");
+        throw new InvalidFieldException("types", "types must name at least one, or be left out for all");
       }
       types =
           Bounds.list("types", types, EventType.values().length).stream()

@@ -5,7 +5,7 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.net.Destination;
+import grapevine.common.net.OutboundDestination;
 import grapevine.frontend.fake.Devices;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
@@ -93,7 +93,7 @@ class ContactsApiTest {
     assertThat(refused.refusal()).isEqualTo("400 FIELD_INVALID");
     assertThat(refused.text("pointer")).isEqualTo("/endpoint");
 
-    frontEnd.cluster().force(new SetAddressExceptions(List.of(Destination.exception(own))));
+    frontEnd.cluster().force(new SetAddressExceptions(List.of(OutboundDestination.exception(own))));
 
     assertThat(ann.post(SUBSCRIPTIONS, toOwn).status()).isEqualTo(200);
   }

@@ -3,7 +3,7 @@ package grapevine.frontend.api.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.security.GuestSigner;
+import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.fake.Devices;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeOutbox;
@@ -262,7 +262,7 @@ final class MarkedPeople {
   }
 
   private static String[] guest(String id) {
-    return new String[] {"Grapevine-Guest", new GuestSigner(RunningFrontEnd.KEY).sign(id)};
+    return new String[] {"Grapevine-Guest", new GuestIdSigner(RunningFrontEnd.KEY).sign(id)};
   }
 
   private HttpAnswer done(String method, String path, String body, String[] who) {

@@ -1,0 +1,39 @@
+package grapevine.common;
+
+import grapevine.protocol.MemberId;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Decides whose turn it is to do what only one member should do, without asking the others.
+ * Rendezvous hashing ranks the members: all that know the same members come to the same result, the
+ * work is spread evenly, and when a member goes only its part moves.
+ *
+ * @param purpose separates different kinds of work that have the same key
+ * @param graceMillis how long each member waits for the one before it
+ */
+public record RendezvousRanking(String purpose, long graceMillis) {
+  /** All members by rank. */
+  public List<MemberId> ranked(String key, Collection<MemberId> members) {
+    record WeightedMember(long weight, MemberId member) {}
+    return members.stream()
+        .map(each -> new WeightedMember(Hash128.ofText(purpose, key, each.name()).high(), each))
+        .sorted(
+            Comparator.comparingLong(WeightedMember::weight)
+                .thenComparing(each -> each.member().name())
+                .reversed())
+        .map(WeightedMember::member)
+        .toList();
+  }
+
+  public boolean isFirst(MemberId me, String key, Collection<MemberId> members) {
+    return hasCome(me, key, members, 0);
+  }
+
+  /** Whether all members before this one have had their grace. Never, if it is none of them. */
+  public boolean hasCome(MemberId me, String key, Collection<MemberId> members, long waitedMillis) {
+    int rank = ranked(key, members).indexOf(me);
+    return rank >= 0 && waitedMillis >= rank * graceMillis;
+  }
+}

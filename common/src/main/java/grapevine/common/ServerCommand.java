@@ -1,0 +1,33 @@
+package grapevine.common;
+
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command of a server process, which reports wrong arguments as picocli's usage errors. */
+public abstract class ServerCommand implements Callable<Integer> {
+  @Spec protected CommandSpec spec;
+
+  protected final ParameterException wrong(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  /** The message of the reader's {@link IllegalArgumentException} must name the option. */
+  protected final <T> T checked(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  protected final HostPort address(String option, String text) {
+    try {
+      return HostPort.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw wrong(option + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package grapevine.common.release;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
+
+/**
+ * Keeps the feature level that the cluster has agreed on, as far as this process knows, and the
+ * highest level that the process itself knows. The agreed level only rises. Thread-safe.
+ */
+public final class ClusterFeatureLevel {
+  private final int known;
+  private final IntSupplier executed;
+  private final AtomicInteger heard = new AtomicInteger(FeatureLevel.FIRST);
+  private final AtomicReference<CompletableFuture<Void>> nextRise =
+      new AtomicReference<>(new CompletableFuture<>());
+
+  /** For a process that learns the agreed level only from others. */
+  public ClusterFeatureLevel(int known) {
+    this(known, () -> FeatureLevel.FIRST);
+  }
+
+  /**
+   * @param known the highest level that this process knows; less than {@link FeatureLevel#KNOWN}
+   *     keeps the cluster from rising further
+   * @param executed the agreed level in the database of this process
+   */
+  public ClusterFeatureLevel(int known, IntSupplier executed) {
+    this.known = known;
+    this.executed = executed;
+  }
+
+  public int known() {
+    return known;
+  }
+
+  public int agreed() {
+    return Math.max(heard.get(), executed.getAsInt());
+  }
+
+  /** Another process reports that the cluster has agreed on this level. */
+  public void learn(int level) {
+    if (heard.getAndAccumulate(level, Math::max) < level) {
+      nextRise.getAndSet(new CompletableFuture<>()).completeAsync(() -> null);
+    }
+  }
+
+  /** Completes as soon as {@link #learn} tells that the cluster has agreed on this level. */
+  public CompletableFuture<Void> reached(int level) {
+    CompletableFuture<Void> rise = nextRise.get(); // read first, so that no rise is missed
+    return heard.get() >= level
+        ? CompletableFuture.completedFuture(null)
+        : rise.thenCompose(risen -> reached(level));
+  }
+
+  /** Whether a process that knows this level may still take part (R26). */
+  public boolean admits(int level) {
+    return level >= agreed();
+  }
+
+  /** Why a process that knows only this level was not admitted, and what to do. */
+  public String refusal(int level) {
+    return "the cluster has agreed on feature level "
+        + agreed()
+        + ", but the refused process knows only "
+        + level
+        + ": start a newer release in its place";
+  }
+}

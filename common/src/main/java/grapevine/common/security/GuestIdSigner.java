@@ -1,0 +1,84 @@
+package grapevine.common.security;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * Makes and verifies the ids of guests, who are customers without an account. A guest id is not
+ * secret. Its signature proves that this cluster gave it to the client, so only signed ids are sent
+ * out, and only verified ones count. They never expire, so that guests can always reach their
+ * orders.
+ */
+public final class GuestIdSigner {
+  /** How the id of every guest begins. */
+  public static final String PREFIX = "g-";
+
+  public static final int TEXT_LENGTH_MAX = 128;
+
+  private static final int ID_BYTES = 16;
+  private static final int MAC_BYTES = 16;
+
+  private final MacKey signingKey;
+  private final MacKey derivingKey;
+  private final SecureRandom random = new SecureRandom();
+
+  public GuestIdSigner(ClusterKey clusterKey) {
+    signingKey = clusterKey.keyFor(KeyPurpose.GUEST_SIGNATURE);
+    derivingKey = clusterKey.keyFor(KeyPurpose.GUEST_OF_KEY);
+  }
+
+  public String newGuest() {
+    byte[] id = new byte[ID_BYTES];
+    random.nextBytes(id);
+    return guestId(id);
+  }
+
+  /**
+   * The guest for a client's first write, derived from its key. A retry through any front end is
+   * then the same guest.
+   */
+  public String guestOf(String idempotencyKey) {
+    return guestId(derivingKey.mac(idempotencyKey));
+  }
+
+  /**
+   * The customer who rings from this number. Without the cluster's key, nobody can test a guess of
+   * the number against the id. It is never signed, so nobody can act as this customer.
+   */
+  public String callerOf(String number) {
+    // Front ends that were invited earlier have no key for a new purpose. No idempotency key has a
+    // space, so a client cannot get this MAC from guestOf.
+    return "t-" + HexFormat.of().formatHex(derivingKey.mac("caller " + number), 0, ID_BYTES);
+  }
+
+  public String sign(String guestId) {
+    return guestId + "." + signatureOf(guestId);
+  }
+
+  /** The guest id; empty if this cluster has not signed it. */
+  public Optional<String> verify(String signed) {
+    int dot = signed.lastIndexOf('.');
+    if (dot < 0 || signed.length() > TEXT_LENGTH_MAX) {
+      return Optional.empty();
+    }
+    // Only ids are ever signed, so the text before a valid signature needs no other check.
+    String guestId = signed.substring(0, dot);
+    byte[] expected = signatureOf(guestId).getBytes(StandardCharsets.UTF_8);
+    byte[] shown = signed.substring(dot + 1).getBytes(StandardCharsets.UTF_8);
+    return MessageDigest.isEqual(expected, shown) ? Optional.of(guestId) : Optional.empty();
+  }
+
+  private String signatureOf(String guestId) {
+    byte[] mac = Arrays.copyOf(signingKey.mac(guestId), MAC_BYTES);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(mac);
+  }
+
+  private static String guestId(byte[] bytes) {
+    return PREFIX + HexFormat.of().formatHex(bytes, 0, ID_BYTES);
+  }
+}

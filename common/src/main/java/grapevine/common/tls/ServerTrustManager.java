@@ -1,0 +1,65 @@
+package grapevine.common.tls;
+
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * Decides whether a server is trusted, however Java asks. Accepts no clients. Host names do not
+ * matter: a certificate names a process.
+ */
+abstract class ServerTrustManager extends X509ExtendedTrustManager {
+  /**
+   * @param host null if it is not known
+   * @param port 0 if it is not known
+   */
+  abstract void requireServer(X509Certificate[] chain, String host, int port)
+      throws CertificateException;
+
+  @Override
+  public final void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    requireServer(chain, engine.getPeerHost(), engine.getPeerPort());
+  }
+
+  @Override
+  public final void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    boolean isKnown = socket.getRemoteSocketAddress() instanceof InetSocketAddress;
+    requireServer(
+        chain,
+        isKnown ? ((InetSocketAddress) socket.getRemoteSocketAddress()).getHostString() : null,
+        socket.getPort());
+  }
+
+  @Override
+  public final void checkServerTrusted(X509Certificate[] chain, String type)
+      throws CertificateException {
+    requireServer(chain, null, 0);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    checkClientTrusted(chain, type);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    checkClientTrusted(chain, type);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    throw new CertificateException("this process accepts no connections");
+  }
+
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return new X509Certificate[0];
+  }
+}

@@ -1,0 +1,97 @@
+package grapevine.database;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings gigabytes to the disk in small pieces while SQLite writes them. The system would collect
+ * them and write them at once, and every commit on that disk would wait for a second. Nothing
+ * depends on these syncs, because SQLite makes its own. Thread-safe.
+ */
+final class IncrementalSync implements AutoCloseable {
+  /** While the system frees gigabytes at once, every commit on that disk waits for seconds too. */
+  static final long FREED_BYTES_MAX = 16 << 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger(IncrementalSync.class);
+
+  private final Path database;
+  private final SqliteTempFiles temporary;
+  private boolean isWriting;
+
+  /** It stays open, because closing it would end SQLite's locks. Null until it is needed. */
+  private RandomAccessFile opened;
+
+  IncrementalSync(Path database) {
+    this.database = database;
+    this.temporary = new SqliteTempFiles(database);
+  }
+
+  /** Does the work on this thread, and returns its result. Meanwhile {@link #look} syncs. */
+  boolean during(BooleanSupplier work) {
+    setWriting(true);
+    try {
+      return work.getAsBoolean();
+    } finally {
+      setWriting(false);
+    }
+  }
+
+  private synchronized void setWriting(boolean isNow) {
+    isWriting = isNow;
+  }
+
+  /** Returns whether another look is needed. */
+  synchronized boolean look() {
+    try {
+      if (isWriting) {
+        sync();
+      }
+      if (isBusy()) {
+        temporary.look();
+      }
+    } catch (IOException e) {
+      LOG.warn("commits may wait for the purge, whose writes are not synced: {}", e.toString());
+      isWriting = false;
+      letGoOfTemporaryFiles();
+    }
+    return isBusy();
+  }
+
+  private boolean isBusy() {
+    return isWriting || temporary.isAnyHeld();
+  }
+
+  private void sync() throws IOException {
+    if (opened == null) {
+      opened = new RandomAccessFile(database.toFile(), "r");
+    }
+    opened.getFD().sync();
+    DurableFiles.sync(DatabaseFile.beside(database, "-wal"));
+  }
+
+  private void letGoOfTemporaryFiles() {
+    try {
+      temporary.close();
+    } catch (IOException e) {
+      LOG.warn("a temporary file of the purge was not closed: {}", e.toString());
+    }
+  }
+
+  /** Call this after the connections are closed. */
+  @Override
+  public synchronized void close() {
+    letGoOfTemporaryFiles();
+    try {
+      if (opened != null) {
+        opened.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

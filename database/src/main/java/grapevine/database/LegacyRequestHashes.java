@@ -1,0 +1,65 @@
+package grapevine.database;
+
+import grapevine.ordering.state.OperationKind;
+import grapevine.protocol.Payload;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Earlier releases have stored with each fact the hash of the request that wrote it. Anybody could
+ * test a guess at that request with it. It is no part of the digest, so each member clears it by
+ * itself. Only the first purge after a start searches. Used by whoever has the writing connection.
+ */
+final class LegacyRequestHashes {
+  /** About a second's work, if every row has to be changed. */
+  static final long ROWS_AT_ONCE = 50_000;
+
+  private record RawRow(long id, Payload stored) {}
+
+  private final Path file;
+  private final SqliteConnection writer;
+  private long searchedUpTo;
+  private boolean isCleared;
+
+  LegacyRequestHashes(Path file, SqliteConnection writer) {
+    this.file = file;
+    this.writer = writer;
+  }
+
+  /**
+   * Clears the next rows, and commits. Returns whether none is left.
+   *
+   * @throws DamagedRecordException one of them has to be repaired first
+   */
+  boolean clearSome() {
+    if (isCleared) {
+      return true;
+    }
+    // A damaged page would be the end of the writer, but only fails this reader.
+    try (SqliteConnection reader = SqliteConnection.openReader(file)) {
+      long upTo = searchedUpTo + ROWS_AT_ONCE;
+      Optional<RawRow> row = next(reader, searchedUpTo, upTo);
+      while (row.isPresent()) {
+        long id = row.get().id;
+        byte[] cleared = StoredOperation.withoutRequestHash(row.get().stored.bytes(), id);
+        writer.update("UPDATE operation SET row = ? WHERE id = ?", cleared, id);
+        row = next(reader, id, upTo);
+      }
+      writer.commit();
+      isCleared = upTo >= reader.number("SELECT sequence FROM state");
+      searchedUpTo = upTo;
+      return isCleared;
+    }
+  }
+
+  private static Optional<RawRow> next(SqliteConnection reader, long after, long upTo) {
+    return reader.first(
+        row -> new RawRow(row.getLong(1), Payload.of(row.getBytes(2))),
+        "SELECT id, row FROM operation WHERE id > ? AND id <= ? AND kind = ?"
+            + " AND substr(row, ?, 8) != zeroblob(8) ORDER BY id LIMIT 1",
+        after,
+        upTo,
+        OperationKind.FACT.number(),
+        StoredOperation.REQUEST_HASH_AT + 1L);
+  }
+}

@@ -1,0 +1,51 @@
+package grapevine.database;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+
+/**
+ * Rows that will replace damaged ones. Any thread can offer a row. The writer's thread writes it.
+ */
+final class RepairQueue {
+  private static final int WAITING_MAX = 256;
+
+  private final ArrayBlockingQueue<OperationRepair> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+  private final ValueTable table;
+  // Counts for the open transaction.
+  private int taken;
+  private int written;
+
+  RepairQueue(ValueTable table) {
+    this.table = table;
+  }
+
+  boolean offer(OperationRepair repair) {
+    return waiting.offer(repair);
+  }
+
+  boolean isAny() {
+    return !waiting.isEmpty();
+  }
+
+  /**
+   * Writes all waiting repairs in the open transaction. They stay in the queue until it is
+   * committed.
+   */
+  void write() {
+    List<OperationRepair> now = new ArrayList<>(waiting);
+    taken = now.size();
+    written = 0;
+    for (OperationRepair repair : now) {
+      written += table.repair(repair) ? 1 : 0;
+    }
+  }
+
+  /** Removes the committed repairs from the queue. Returns how many rows were repaired. */
+  int committed() {
+    for (; taken > 0; taken--) {
+      waiting.remove();
+    }
+    return written;
+  }
+}

@@ -1,0 +1,503 @@
+package grapevine.replica;
+
+import grapevine.common.HostPort;
+import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
+import grapevine.common.tls.CertificateIssuer;
+import grapevine.common.tls.CertificateRenewal;
+import grapevine.common.tls.ClusterTls;
+import grapevine.database.ReplicaDatabase;
+import grapevine.ordering.cluster.RetiredProcesses;
+import grapevine.ordering.outbox.Performers;
+import grapevine.protocol.DurableState;
+import grapevine.protocol.Input;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.ReplicaManager;
+import grapevine.protocol.ReplicaReport;
+import grapevine.protocol.ReplicaSettings;
+import grapevine.replica.chaos.Chaos;
+import grapevine.replica.endpoint.EndpointPermissions;
+import grapevine.replica.endpoint.CertificateEndpoint;
+import grapevine.replica.endpoint.HttpEndpoint;
+import grapevine.replica.endpoint.LinkMessageDispatcher;
+import grapevine.replica.endpoint.LiveViewEndpoint;
+import grapevine.replica.endpoint.MemberEndpoint;
+import grapevine.replica.endpoint.PhotoEndpoint;
+import grapevine.replica.endpoint.ProvidersPage;
+import grapevine.replica.endpoint.ReplicaGauges;
+import grapevine.replica.endpoint.SnapshotEndpoint;
+import grapevine.replica.endpoint.StatusBroadcast;
+import grapevine.replica.endpoint.StatusPage;
+import grapevine.replica.erasure.ErasureJob;
+import grapevine.replica.erasure.ErasureListFile;
+import grapevine.replica.erasure.ErasureMetrics;
+import grapevine.replica.erasure.PurgeJob;
+import grapevine.replica.expiry.OrderExpiryJob;
+import grapevine.replica.forced.ForcedLogLifecycle;
+import grapevine.replica.forced.ForcedLogFactory;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.DiskSpaceMonitor;
+import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.JobWakeups;
+import grapevine.replica.link.AddressBook;
+import grapevine.replica.link.ChangeFeed;
+import grapevine.replica.link.FrontEndDirectory;
+import grapevine.replica.link.IncomingLinks;
+import grapevine.replica.link.PeerLinks;
+import grapevine.replica.link.PeerAddresses;
+import grapevine.replica.loop.CallTracer;
+import grapevine.replica.loop.QueryFastPath;
+import grapevine.replica.loop.EventLoop;
+import grapevine.replica.loop.QueryReaders;
+import grapevine.replica.member.MembershipCheck;
+import grapevine.replica.member.MemberAdmin;
+import grapevine.replica.member.MembershipListener;
+import grapevine.replica.member.ReleaseMonitor;
+import grapevine.replica.member.UpdateResubmission;
+import grapevine.replica.member.CertificateRevocation;
+import grapevine.replica.opendata.LiveProviders;
+import grapevine.replica.opendata.ProviderSource;
+import grapevine.replica.opendata.ProviderWorker;
+import grapevine.replica.outbox.OutboxJob;
+import grapevine.replica.outbox.OutboxMetrics;
+import grapevine.replica.outbox.PerformerThreads;
+import grapevine.replica.photo.PhotoWiring;
+import grapevine.replica.photo.PhotoPeers;
+import grapevine.replica.process.ReplicaConfiguration;
+import grapevine.replica.process.ReplicaFailure;
+import grapevine.replica.repair.OperationRepairSource;
+import grapevine.replica.repair.OperationRepairClient;
+import grapevine.replica.repair.ScrubJob;
+import grapevine.replica.repair.SnapshotStore;
+import grapevine.replica.reservation.ReservationAdjustmentJob;
+import grapevine.replica.status.ReplicaMetrics;
+import grapevine.replica.status.OverloadDetector;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
+
+/** Creates and connects all parts of a replica manager, from its database to its HTTP endpoint. */
+final class ReplicaWiring {
+  private static final int INPUTS_MAX = 16_384;
+  private static final long INPUT_BYTES_MAX = 128L << 20;
+  private static final Duration FAREWELL_MAX = Duration.ofSeconds(5);
+
+  private final ReplicaConfiguration configuration;
+  private final ClusterTls tls;
+  private final ReplicaDatabase database;
+  private final ArrayDeque<AutoCloseable> opened;
+  private final MemberId me;
+  private final Scheduler scheduler;
+  private final HostClock clock;
+  private final InputQueue queue;
+  private final PublishedCoreState view;
+  private final PeerLinks peers;
+  private final IncomingLinks connections;
+  private final ProcessMetrics process = new ProcessMetrics();
+  private final ReplicaMetrics metrics;
+  private final JobWakeups wakeups;
+  private final QueryReaders readers;
+  private final SnapshotStore snapshots;
+  private final DiskSpaceMonitor space;
+  private final PhotoWiring photos;
+  private final UpdateResubmission resubmission;
+  private final StatusBroadcast status;
+  private final ForcedLogLifecycle forced;
+  private final MemberAdmin admin;
+  private final CertificateRevocation retirement;
+  private final ReleaseMonitor releases;
+  private final LinkMessageDispatcher traffic;
+  private final OperationRepairSource operations;
+
+  private final LiveProviders providers;
+
+  private final ScrubJob scrubber;
+  private final MembershipCheck fenceWatch;
+  private final OrderExpiryJob expiry;
+  private final ReservationAdjustmentJob adjuster;
+  private final OutboxJob outbox;
+  private final PurgeJob purge;
+  private final ErasureListFile erasureList;
+  private final ErasureJob erasure;
+  private final List<ProviderWorker> workers;
+  private final Chaos chaos;
+  private final CallTracer tracer;
+  private final EventLoop loop;
+
+  /**
+   * @param advertised the address at which the other replica managers reach this one
+   * @param opened receives all parts that must be closed, in the order in which they were opened
+   */
+  ReplicaWiring(
+      ReplicaConfiguration configuration,
+      ClusterTls tls,
+      HostPort advertised,
+      ForcedLogFactory forcedLogs,
+      LiveProviders providers,
+      Performers performers,
+      Scheduler scheduler,
+      Duration callWaitMax,
+      Map<String, HostPort> peerTargets,
+      ReplicaDatabase database,
+      Consumer<ReplicaFailure> onFailure,
+      ArrayDeque<AutoCloseable> opened) {
+    this.configuration = configuration;
+    this.tls = tls;
+    this.database = database;
+    this.opened = opened;
+    this.providers = providers;
+    this.scheduler = scheduler;
+    clock = scheduler.clock();
+    queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX, callWaitMax.toNanos(), clock);
+    metrics = new ReplicaMetrics(process, clock);
+    tracer =
+        new CallTracer(
+            () -> ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()), queue::wake);
+    String name = configuration.name();
+    database.askProviders(providers.mode());
+    if (!configuration.showsDemo()) {
+      database.hideDemo();
+    }
+    DurableState recovered = database.recover();
+    ReplicaManager core =
+        new ReplicaManager(
+            settings(peerTargets, advertised),
+            recovered,
+            tracer.watch(database.value()),
+            database.executedOperations());
+    me = recovered.me();
+    ReplicaReport report = core.report();
+    view = new PublishedCoreState(report);
+    chaos = new Chaos(name, configuration.chaos(), scheduler.executor("late"));
+
+    peers =
+        new PeerLinks(
+            tls,
+            peerTargets,
+            report.members(),
+            (peer, isUp) -> queue.add(new Input.Link(peer, isUp), 0),
+            chaos,
+            clock);
+    opened.push(process);
+    connections = new IncomingLinks(peers.counters());
+    database.observe(metrics);
+    wakeups = new JobWakeups(new ChangeFeed(connections, scheduler.executor("changes")));
+    database.observeChanges(wakeups);
+    readers = new QueryReaders(name, database::newReader, metrics, callWaitMax.toNanos(), clock);
+    snapshots =
+        new SnapshotStore(
+            scheduler.executor("snapshot"),
+            configuration.data().resolve("snapshots"),
+            database::copyTo,
+            () -> database.fileBytes() + database.walBytes());
+
+    space = DiskSpaceMonitor.of(configuration);
+    resubmission = resubmission();
+    OverloadDetector gauge = new OverloadDetector();
+    FrontEndDirectory frontEnds = new FrontEndDirectory();
+    retirement =
+        new CertificateRevocation(tls, new RetiredProcesses(database.newReader()), queue, connections);
+    opened.push(retirement);
+    forced =
+        new ForcedLogLifecycle(
+            configuration.data(),
+            forcedLogs,
+            me,
+            peers,
+            queue,
+            metrics,
+            space,
+            scheduler,
+            onFailure);
+    releases =
+        new ReleaseMonitor(
+            tls,
+            database::level,
+            database.isNew(),
+            configuration.showsDemo(),
+            forced::isMajorityThere,
+            view,
+            queue,
+            peers,
+            frontEnds,
+            connections,
+            retirement,
+            clock);
+    status =
+        new StatusBroadcast(
+            configuration,
+            queue,
+            gauge,
+            readers,
+            space,
+            view,
+            () -> resubmission.isPending() || releases.isBootstrapping(),
+            frontEnds,
+            connections,
+            clock);
+    photos =
+        owned(
+            new PhotoWiring(
+                configuration.data(), database, space, new PhotoPeers(view, peers), tls));
+    admin =
+        new MemberAdmin(
+            scheduler,
+            view,
+            queue,
+            forced,
+            peers,
+            status.reported(),
+            retirement,
+            photos.handOver(scheduler));
+    traffic =
+        new LinkMessageDispatcher(
+            queue,
+            new QueryFastPath(database::committedValue, view, tracer, readers),
+            view,
+            frontEnds,
+            releases,
+            status,
+            peers,
+            forced,
+            resubmission,
+            metrics,
+            space,
+            chaos,
+            scheduler);
+    loop = loop(core, gauge, onFailure);
+    scrubber =
+        new ScrubJob(
+            database,
+            owned(database.newScrub()),
+            new OperationRepairClient(peers::targets, tls),
+            metrics,
+            configuration.scrubRowsPerSecond(),
+            clock);
+    readers.onDamage(scrubber::met);
+    operations = owned(new OperationRepairSource(database.newReader()));
+    fenceWatch = new MembershipCheck(tls, view, peers, onFailure);
+    expiry =
+        new OrderExpiryJob(
+            view,
+            queue,
+            owned(database.unansweredOrders()),
+            () -> configuration.isExpiring() && !resubmission.isPending() && !space.isShort(),
+            clock);
+    adjuster = new ReservationAdjustmentJob(view, queue, owned(database.adjustments()));
+    outbox = outbox(performers);
+    purge = new PurgeJob(configuration.data(), forced, database, space, snapshots, clock);
+    erasureList = new ErasureListFile(configuration.data(), configuration.clusterKey().clusterId());
+    erasure = erasure();
+    workers = providers.sources().stream().map(this::worker).toList();
+    gauges();
+  }
+
+  private <T extends AutoCloseable> T owned(T part) {
+    opened.push(part);
+    return part;
+  }
+
+  private OutboxJob outbox(Performers performers) {
+    return new OutboxJob(
+        me,
+        this::there,
+        queue,
+        owned(database.newReader()),
+        owned(new PerformerThreads(configuration.name(), performers, database::newReader, clock)),
+        new OutboxMetrics(process),
+        clock);
+  }
+
+  private ErasureJob erasure() {
+    return new ErasureJob(
+        me,
+        this::there,
+        queue,
+        owned(database.newReader()),
+        database::recentRows,
+        purge,
+        erasureList,
+        new ErasureMetrics(process, clock),
+        clock);
+  }
+
+  /** The members that take turns at a job; none while this one must not act. */
+  private List<MemberId> there() {
+    return view.report().isStarting() || resubmission.isPending()
+        ? List.of()
+        : peers.there(view.report());
+  }
+
+  private ProviderWorker worker(ProviderSource source) {
+    return new ProviderWorker(
+        source,
+        view,
+        peers::there,
+        queue,
+        owned(database.providerWants()),
+        () -> !resubmission.isPending() && !space.isShort(),
+        clock);
+  }
+
+  private ReplicaSettings settings(Map<String, HostPort> peerTargets, HostPort advertised) {
+    TreeMap<String, String> addresses = new TreeMap<>();
+    peerTargets.forEach((peer, address) -> addresses.put(peer, address.toString()));
+    if (!PeerAddresses.isWildcard(advertised)) {
+      addresses.put(configuration.name(), advertised.toString());
+    }
+    ReplicaSettings standard = ReplicaSettings.standard(new ArrayList<>(peerTargets.keySet()));
+    return new ReplicaSettings(
+        standard.peers(),
+        configuration.membership().fanOut() - 1,
+        standard.gossipIntervalTicks(),
+        standard.gossipTimeoutTicks(),
+        standard.degradedAfterTicks(),
+        standard.startUpTicks(),
+        standard.heldMax(),
+        standard.gossipRecordsMax(),
+        standard.gossipBytesMax(),
+        standard.leftBehindTicks(),
+        standard.logBytesMax(),
+        addresses);
+  }
+
+  private UpdateResubmission resubmission() {
+    try {
+      return new UpdateResubmission(configuration.data(), view, queue, owned(database.newReader()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private EventLoop loop(
+      ReplicaManager core, OverloadDetector gauge, Consumer<ReplicaFailure> onFailure) {
+    MembershipListener members =
+        new MembershipListener(
+            peers, forced, new AddressBook(configuration.data()), view.report().members());
+    return new EventLoop(
+        configuration.name(),
+        core,
+        database,
+        queue,
+        new EventLoop.EffectReceivers(peers, members, forced, readers),
+        new EventLoop.Instruments(gauge, view, metrics, tracer),
+        space,
+        clock,
+        onFailure);
+  }
+
+  private void gauges() {
+    ReplicaGauges gauges = new ReplicaGauges(process);
+    gauges.core(view);
+    gauges.queues(queue, readers);
+    gauges.links(status.reported(), connections, peers, view);
+    gauges.database(database);
+    gauges.disk(space);
+    gauges.photos(photos.photos());
+    gauges.forced(forced);
+  }
+
+  HttpEndpoint endpoint(ServerWebSocketContainer container) {
+    return new HttpEndpoint(
+        new EndpointPermissions(configuration.clusterKey(), tls),
+        tls.level(),
+        container,
+        connections,
+        traffic,
+        status.reported(),
+        this::statusPage,
+        () -> ProvidersPage.of(configuration.name(), providers.health().get()),
+        process,
+        new SnapshotEndpoint(snapshots),
+        erasureList::text,
+        new PhotoEndpoint(
+            configuration.name(), photos.photos(), tls.level(), photos::memberCount, scheduler),
+        operations,
+        new MemberEndpoint(admin),
+        new CertificateEndpoint(
+            new CertificateIssuer(configuration.clusterKey(), tls, clock::millis), tls),
+        new LiveViewEndpoint(configuration.name(), chaos, tracer));
+  }
+
+  private StatusPage statusPage() {
+
+    return StatusPage.of(
+        view, status.reported(), queue, metrics, connections, peers.states(), chaos);
+  }
+
+  /**
+   * Parts are closed in reverse order, so everything that the event loop uses is closed after it.
+   */
+  void openParts() {
+    opened.push(peers);
+
+    opened.push(scheduler);
+    opened.push(forced);
+    opened.push(connections::close);
+    opened.push(readers);
+    opened.push(providers.stop()::run);
+    opened.push(loop);
+  }
+
+  /** Each job has a thread of its own, so one that waits for a disk or a peer delays no other. */
+  void start() {
+    readers.start();
+    loop.start();
+    peers.start();
+    CertificateRenewal.start(
+        scheduler, configuration.clusterKey(), tls, () -> peers.targets().values());
+    if (configuration.diskReserveBytes() > 0) {
+      scheduler.repeat("disk-space", Duration.ZERO, DiskSpaceMonitor.PAUSE, space::look);
+    }
+    scheduler.repeat("status", StatusBroadcast.PAUSE, StatusBroadcast.PAUSE, status::tick);
+    scheduler.repeat("scrub", ScrubJob.PAUSE, ScrubJob.PAUSE, scrubber::look);
+    adjuster.start(scheduler, wakeups);
+    outbox.start(scheduler, wakeups);
+    erasure.start(scheduler, wakeups);
+    photos.start(scheduler);
+    scheduler.pace("expiry", Duration.ZERO, expiry::look);
+    scheduler.pace("releases", Duration.ZERO, releases::look);
+    scheduler.pace("resubmission", Duration.ZERO, resubmission::look);
+    scheduler.pace("fence-watch", MembershipCheck.FIRST, fenceWatch::look);
+    workers.forEach(worker -> worker.start(scheduler, wakeups));
+  }
+
+  MemberId me() {
+    return me;
+  }
+
+  boolean isActive() {
+    return PublishedCoreState.isActive(view.report());
+  }
+
+  void silence() {
+    readers.stop();
+    connections.cut();
+  }
+
+  /**
+   * Shuts down a retired replica manager. It sends only what the others need to agree on its
+   * retirement. Returns whether an operator asked it to leave.
+   */
+  boolean letGo() {
+    traffic.refuseCalls();
+    readers.stop();
+    try {
+      forced.awaitAbandoned(FAREWELL_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    connections.cut();
+    return admin.isLeaving();
+  }
+}

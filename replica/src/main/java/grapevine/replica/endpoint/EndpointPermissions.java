@@ -1,0 +1,104 @@
+package grapevine.replica.endpoint;
+
+import grapevine.common.link.LinkClient;
+import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.photo.PhotoBlob;
+import grapevine.common.security.ClusterKey;
+import grapevine.common.tls.CertificateIssuer;
+import grapevine.common.tls.ClusterTls;
+import grapevine.common.tls.ProcessIdentity;
+import grapevine.common.tls.ProcessIdentity.Role;
+import grapevine.replica.member.MemberClient;
+import grapevine.replica.process.Problem;
+import grapevine.replica.repair.OperationRepairSource;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+
+/**
+ * Decides who may call what on the replica manager's port. Processes show a certificate, and may do
+ * only what their role needs. The cluster's credential proves that its owner has the cluster key:
+ * operators send it, and so do processes of older releases.
+ */
+public record EndpointPermissions(ClusterKey key, ClusterTls tls) {
+  private static final Set<String> OF_EVERYBODY = Set.of("/healthz", CertificateIssuer.PATH);
+  private static final Set<String> OF_REPLICA_MANAGERS =
+      Set.of(LinkClient.PATH, SnapshotEndpoint.PATH, MemberClient.MEMBERS, MemberClient.JOIN);
+  private static final Set<String> OF_FRONT_ENDS =
+      Set.of(
+          LinkClient.PATH,
+          "/status",
+          "/readyz",
+          "/admin/status",
+          ProcessMetrics.PATH,
+          HttpEndpoint.PROVIDERS,
+          LiveViewEndpoint.CHAOS,
+          LiveViewEndpoint.STEPS);
+
+  /** Whom the caller's certificate names; empty if the connection is not encrypted. */
+  Optional<ProcessIdentity> identity(Request request) {
+    X509Certificate[] shown = certificates(request);
+    return shown == null ? Optional.empty() : tls.identify(shown);
+  }
+
+  /** The caller's certificates; empty if it shows none, null if the connection is not encrypted. */
+  static X509Certificate[] certificates(Request request) {
+    EndPoint.SslSessionData session =
+        request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData();
+    if (session == null) {
+      return null;
+    }
+    X509Certificate[] shown = session.peerCertificates();
+    return shown == null ? new X509Certificate[0] : shown;
+  }
+
+  /** Why the caller may not call this path; empty if it may. */
+  Optional<Problem> refusal(Request request, String path) {
+    if (OF_EVERYBODY.contains(path)) {
+      return Optional.empty();
+    }
+    Optional<ProcessIdentity> caller = identity(request);
+    if (caller.isPresent()) {
+      return mayCall(caller.get().role(), path)
+          ? Optional.empty()
+          : Optional.of(
+              Problem.of(403, "NOT_ALLOWED", "this is not for " + caller.get() + " to do"));
+    }
+    String shown = request.getHeaders().get(HttpHeader.AUTHORIZATION);
+    boolean isAllowed =
+        path.equals(ProcessMetrics.PATH)
+            ? key.isMetricsAuthorization(shown)
+            : key.isLinkAuthorization(shown);
+    return isAllowed
+        ? Optional.empty()
+        : Optional.of(
+            Problem.of(401, "UNAUTHORIZED", "send the cluster's credential as a bearer token"));
+  }
+
+  /** Whether the cluster's credential is no longer enough to open a link. */
+  boolean areLinksEncrypted() {
+    return tls.isRequired();
+  }
+
+  private static boolean mayCall(Role role, String path) {
+    return switch (role) {
+      case OPERATOR -> !path.equals(LinkClient.PATH);
+      case REPLICA_MANAGER ->
+          OF_REPLICA_MANAGERS.contains(path)
+              || path.startsWith(OperationRepairSource.PATH)
+              || path.startsWith(PhotoBlob.PATH);
+      case FRONT_END ->
+          OF_FRONT_ENDS.contains(path)
+              || path.startsWith(LiveViewEndpoint.CALLS)
+              || isOnePhoto(path);
+    };
+  }
+
+  /** A front end has no use for the list of all photos. */
+  private static boolean isOnePhoto(String path) {
+    return path.startsWith(PhotoBlob.PATH) && !path.equals(PhotoBlob.PATH);
+  }
+}

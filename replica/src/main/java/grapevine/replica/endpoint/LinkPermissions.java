@@ -1,0 +1,31 @@
+package grapevine.replica.endpoint;
+
+import grapevine.common.link.LinkMessage;
+import grapevine.common.tls.ProcessIdentity;
+import grapevine.common.tls.ProcessIdentity.Role;
+
+/**
+ * Decides who may send what on an encrypted link. Messages name their sender, and that must be the
+ * process which the certificate names.
+ */
+final class LinkPermissions {
+  private LinkPermissions() {}
+
+  static boolean maySend(ProcessIdentity sender, LinkMessage message) {
+    if (message instanceof LinkMessage.PeerGossip gossip) {
+      return sender.equals(ProcessIdentity.replicaManager(gossip.gossip().sender().name()));
+    } else if (message instanceof LinkMessage.Consensus consensus) {
+      return sender.equals(ProcessIdentity.replicaManager(consensus.sender().name()));
+    } else if (message instanceof LinkMessage.Releases releases) {
+      return sender.name().equals(releases.sender().process());
+    } else if (message instanceof LinkMessage.FrontEndReport report) {
+      return sender.equals(ProcessIdentity.frontEnd(report.name()));
+    } else if (message instanceof LinkMessage.Call
+        || message instanceof LinkMessage.Standby
+        || message instanceof LinkMessage.Cancel
+        || message instanceof LinkMessage.Watch) {
+      return sender.role() == Role.FRONT_END;
+    }
+    return true; // Replies, statuses and changes have no effect on a replica manager.
+  }
+}

@@ -1,0 +1,154 @@
+package grapevine.replica.erasure;
+
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.erasure.ErasureList;
+import grapevine.ordering.erasure.ErasureListText;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The lists of erasures that a restore was given or has found, merged into one. */
+public final class ErasureListFinder {
+  private final Optional<String> clusterId;
+  private final Set<Path> seen = new TreeSet<>();
+  private final Set<String> clusters = new TreeSet<>();
+  private final List<String> used = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private ErasureList list = ErasureList.EMPTY;
+
+  /**
+   * @param clusterId that of the cluster key, if the operator has given one
+   */
+  public ErasureListFinder(Optional<String> clusterId) {
+    this.clusterId = clusterId;
+  }
+
+  /**
+   * Adds a file that the operator has named.
+   *
+   * @throws IllegalArgumentException it is no whole list
+   */
+  public void add(Path file) {
+    ErasureListText text;
+    try {
+      text = ErasureListText.read(file);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(cause(file, e) + ": give another file to --erasures", e);
+    }
+    if (text.damage().isPresent()) {
+      throw new IllegalArgumentException(
+          "%s %s: give a whole copy to --erasures. To use what is left of it, put it beside the backup as %s"
+              .formatted(file, text.damage().get(), ErasureListText.NAME));
+    }
+    if (isOfAnother(text)) {
+      warnings.add(whose(file, text) + ". It is used, because --erasures names it.");
+    }
+    if (seen.add(file.toAbsolutePath().normalize())) {
+      use(file, text);
+    }
+  }
+
+  /**
+   * Adds the lists beside the backup and beside the key. {@code launch.sh} keeps the key next to
+   * the directories of the replica managers, so their lists are added too.
+   *
+   * @throws IllegalArgumentException they are of several clusters, and no key says which is meant
+   */
+  public void search(Path backup, Optional<Path> key) {
+    filesBeside(backup, ErasureListText.NAMES).forEach(this::found);
+    if (key.isPresent()) {
+      filesBeside(key.get(), ErasureListText.NAMES).forEach(this::found);
+      filesBeside(key.get(), "*").stream()
+          .map(directory -> directory.resolve(ErasureListText.NAME))
+          .filter(Files::exists)
+          .forEach(this::found);
+    }
+    if (clusterId.isEmpty() && clusters.size() > 1) {
+      throw new IllegalArgumentException(
+          "beside "
+              + backup
+              + " are lists of erasures of the clusters "
+              + String.join(", ", clusters)
+              + ": give --cluster-key, or move those of other clusters away");
+    }
+  }
+
+  public ErasureList list() {
+    return list;
+  }
+
+  /** A line for each list that is used. */
+  public List<String> used() {
+    return List.copyOf(used);
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** The disaster may have damaged a copy. That must not stop the restore. */
+  private void found(Path file) {
+    if (!seen.add(file.normalize())) {
+      return;
+    }
+    try {
+      ErasureListText text = ErasureListText.read(file);
+      // The retention of another cluster would erase orders that this one has to keep.
+      if (isOfAnother(text)) {
+        warnings.add(whose(file, text) + ". It is not used; give it to --erasures if it belongs.");
+        return;
+      }
+      clusters.add(text.clusterId());
+      text.damage()
+          .ifPresent(damage -> warnings.add(file + " " + damage + ", so it may lack erasures."));
+      use(file, text);
+    } catch (IOException e) {
+      warnings.add(cause(file, e) + ". It is not used.");
+    }
+  }
+
+  private void use(Path file, ErasureListText text) {
+    List<ErasureList.Entry> entries = text.list().entries();
+    String newest =
+        entries.isEmpty()
+            ? ""
+            : ", the newest of "
+                + Rfc3339.ofMillis(entries.get(entries.size() - 1).askedAtMillis());
+    used.add("List of erasures: " + file + " (" + entries.size() + newest + ")");
+    list = list.plus(text.list());
+  }
+
+  private boolean isOfAnother(ErasureListText text) {
+    return clusterId.filter(id -> !id.equals(text.clusterId())).isPresent();
+  }
+
+  private static String whose(Path file, ErasureListText text) {
+    return file + " is of cluster " + text.clusterId() + ", and --cluster-key is of another";
+  }
+
+  private static String cause(Path file, IOException e) {
+    return e instanceof ErasureListText.Refused
+        ? file + " " + e.getMessage()
+        : file + " cannot be read (" + e + ")";
+  }
+
+  private List<Path> filesBeside(Path file, String glob) {
+    Path folder = file.toAbsolutePath().resolveSibling("");
+    List<Path> files = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
+      found.forEach(files::add);
+    } catch (IOException | DirectoryIteratorException e) {
+      warnings.add("No list of erasures can be looked for in " + folder + " (" + e + ").");
+    }
+    Collections.sort(files);
+    return files;
+  }
+}

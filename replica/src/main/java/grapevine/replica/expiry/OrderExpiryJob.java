@@ -1,0 +1,110 @@
+package grapevine.replica.expiry;
+
+import grapevine.common.time.HostClock;
+import grapevine.ordering.orders.UnansweredOrders;
+import grapevine.ordering.state.ListCursor;
+import grapevine.protocol.ReplicaReport;
+import grapevine.protocol.Update;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.InternalUpdateSubmitter;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Expires orders that no restaurant has answered in time. It reads the committed orders, and
+ * submits updates like any other caller. A refused update is not repeated here: another replica
+ * manager makes it after the grace period, or this one does after a restart.
+ */
+public final class OrderExpiryJob {
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /** The pause if no order expires within it. An order that arrives overdue waits this long. */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(5);
+
+  /** The pause while it catches up, so that it uses only a part of a processor. */
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(50);
+
+  /**
+   * After each update, it rests so many times longer than the update took. Otherwise a burst of
+   * orders that nobody answers would slow down new orders ten minutes later.
+   */
+  private static final int RESTS = 4;
+
+  private static final Logger LOG = LoggerFactory.getLogger(OrderExpiryJob.class);
+
+  private final PublishedCoreState view;
+  private final UnansweredOrders orders;
+  private final InternalUpdateSubmitter updates;
+
+  private final BooleanSupplier isOpen;
+  private final List<OrderExpiryScan> scans;
+  private final HostClock clock;
+  private final ArrayDeque<Update> due = new ArrayDeque<>();
+  private boolean isCaughtUp;
+
+  /**
+   * @param isOpen whether this replica manager takes updates
+   */
+  public OrderExpiryJob(
+      PublishedCoreState view,
+      InputQueue queue,
+      UnansweredOrders orders,
+      BooleanSupplier isOpen,
+      HostClock clock) {
+    this.isOpen = isOpen;
+    this.view = view;
+    this.orders = orders;
+    this.updates = new InternalUpdateSubmitter(queue);
+
+    this.scans = List.of(new OrderExpiryScan(orders, false), new OrderExpiryScan(orders, true));
+    this.clock = clock;
+  }
+
+  /** Makes the next update, or looks for more. Returns the pause before the next call. */
+  public Duration look() throws InterruptedException {
+    if (due.isEmpty()) {
+      if (!isAnyDueSoon()) {
+        return IDLE_PAUSE;
+      }
+      scan();
+    }
+    Duration rest = due.isEmpty() ? Duration.ZERO : make(due.remove());
+    return due.isEmpty() ? rest.plus(isCaughtUp ? PAUSE : SHORT_PAUSE) : rest;
+  }
+
+  private boolean isAnyDueSoon() {
+    long now = clock.millis();
+    long until = now - UnansweredOrders.ANSWER_MILLIS_MAX + IDLE_PAUSE.toMillis();
+    return !orders.due(ListCursor.endOf(now - OrderExpiryScan.LOOK_BACK_MILLIS), until, 1).isEmpty();
+  }
+
+  private void scan() {
+    isCaughtUp = true;
+    ReplicaReport report = view.report();
+    if (!PublishedCoreState.isActive(report) || report.isStarting() || !isOpen.getAsBoolean()) {
+      return;
+    }
+    try {
+      for (OrderExpiryScan scan : scans) {
+        OrderExpiryScan.ScanResult step = scan.step(report, clock.millis());
+        due.addAll(step.updates());
+        isCaughtUp &= step.isAll();
+      }
+    } catch (RuntimeException e) {
+      LOG.error("orders that nobody answers do not expire here for now: check the disk", e);
+    }
+  }
+
+  private Duration make(Update update) throws InterruptedException {
+    long beganNanos = clock.nanos();
+    if (updates.make(update).isEmpty()) {
+      LOG.info("an order does not expire for now: the update was refused");
+    }
+    return Duration.ofNanos(RESTS * (clock.nanos() - beganNanos));
+  }
+}

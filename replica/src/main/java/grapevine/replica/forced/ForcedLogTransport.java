@@ -1,0 +1,13 @@
+package grapevine.replica.forced;
+
+import grapevine.protocol.MemberId;
+
+/** Carries the log's messages to other members. */
+@FunctionalInterface
+public interface ForcedLogTransport {
+  /**
+   * Must not block. May lose, repeat and reorder messages. A message is at most {@link
+   * ForcedLogSettings#MESSAGE_BYTES_MAX} long.
+   */
+  void send(MemberId to, byte[] message);
+}

@@ -1,0 +1,65 @@
+package grapevine.replica.forced;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Properties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * What the library keeps beside its log: the newest term in which this member voted or followed,
+ * and the newest committed change of voters, which is an entry of the log.
+ *
+ * @param voters null before the first change
+ */
+record RaftMetadata(long term, LogEntryProto voters) {
+  private static final String VOTE = "raft-meta";
+  private static final String VOTERS = "raft-meta.conf";
+
+  /**
+   * @param log the directory of the log's segments
+   * @throws DamagedLogException the member no longer knows what it voted
+   */
+  static RaftMetadata read(Path log) throws IOException {
+    Path file = log.resolve(VOTE);
+    Properties vote = new Properties();
+    try (InputStream in = Files.newInputStream(file)) {
+      vote.load(in);
+      if (vote.getProperty("votedFor") == null) {
+        throw new IllegalArgumentException("it does not say for whom");
+      }
+      return new RaftMetadata(Long.parseLong(vote.getProperty("term", "")), voters(log));
+    } catch (NoSuchFileException | IllegalArgumentException e) {
+      throw new DamagedLogException(
+          "what this member has voted cannot be read from " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static LogEntryProto voters(Path log) throws IOException {
+    Path file = log.resolve(VOTERS);
+    if (!Files.exists(file)) {
+      return null;
+    }
+    try {
+      return LogEntryProto.parseFrom(Files.readAllBytes(file));
+    } catch (InvalidProtocolBufferException e) {
+      // The library can do without it too, because the log has the same entry.
+      return null;
+    }
+  }
+
+  boolean isCommitted(long index) {
+    return voters != null && voters.getIndex() == index;
+  }
+
+  /**
+   * The index of the change of voters; -1 before the first. All entries up to it were on this disk
+   * when the change was stored.
+   */
+  long committedIndex() {
+    return voters == null ? -1 : voters.getIndex();
+  }
+}

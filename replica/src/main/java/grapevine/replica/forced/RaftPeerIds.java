@@ -1,0 +1,37 @@
+package grapevine.replica.forced;
+
+import grapevine.protocol.MemberId;
+import java.util.Collection;
+import java.util.List;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+
+/**
+ * Maps members to the library's peers. The full identity is the peer's id. So a member that comes
+ * back with an empty disk, as a new incarnation, is another peer.
+ */
+final class RaftPeerIds {
+  private RaftPeerIds() {}
+
+  static RaftPeerId id(MemberId member) {
+    return RaftPeerId.valueOf(member.toString());
+  }
+
+  /** The peers have no addresses, because the transport knows them. */
+  static List<RaftPeer> of(Collection<MemberId> members) {
+    return members.stream().map(m -> RaftPeer.newBuilder().setId(id(m)).build()).toList();
+  }
+
+  /**
+   * @throws IllegalArgumentException the id is not that of a member
+   */
+  static MemberId member(RaftPeerId id) {
+    String text = id.toString();
+    int dot = text.lastIndexOf('.');
+    if (dot < 0) {
+      throw new IllegalArgumentException(text + " is no member's identity");
+    }
+    return new MemberId(
+        text.substring(0, dot), Long.parseUnsignedLong(text.substring(dot + 1), 16));
+  }
+}

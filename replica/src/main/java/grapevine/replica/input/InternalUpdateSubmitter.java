@@ -1,0 +1,77 @@
+package grapevine.replica.input;
+
+import grapevine.common.Json;
+import grapevine.common.link.LinkMessage;
+import grapevine.ordering.ForcedResult;
+import grapevine.protocol.Outcome;
+import grapevine.protocol.ReplicaCall;
+import grapevine.protocol.ReplicaReply;
+import grapevine.protocol.ReplicaReply.UpdateReply;
+import grapevine.protocol.Update;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Submits updates that a replica manager makes by itself. It submits them like any caller, but one
+ * after the other, so that clients' updates go first. Used by one thread.
+ */
+public final class InternalUpdateSubmitter implements Caller {
+  private static final int DEADLINE_TICKS = 500;
+  private static final long ANSWER_SECONDS_MAX = 6;
+
+  private final InputQueue queue;
+  private final ArrayBlockingQueue<ReplicaReply> replies = new ArrayBlockingQueue<>(16);
+  private long calls;
+
+  public InternalUpdateSubmitter(InputQueue queue) {
+    this.queue = queue;
+  }
+
+  /**
+   * Waits until the update is on the disk. Empty if it was refused, or if the outcome is unknown.
+   */
+  public Optional<UpdateReply> make(Update update) throws InterruptedException {
+    return submit(update).filter(InternalUpdateSubmitter::isDone);
+  }
+
+  /** Waits for the reply, which may be a refusal. Empty if the outcome is unknown. */
+  public Optional<UpdateReply> submit(Update update) throws InterruptedException {
+    return call(new ReplicaCall.UpdateCall(++calls, update, DEADLINE_TICKS))
+        .map(UpdateReply.class::cast);
+  }
+
+  /** Waits until the forced update is decided. Empty if it was not, or if that is unknown. */
+  public Optional<ForcedResult> force(Update update) throws InterruptedException {
+    return call(new ReplicaCall.ForcedCall(++calls, update, DEADLINE_TICKS))
+        .filter(InternalUpdateSubmitter::isDone)
+        .map(
+            reply ->
+                Json.readOwn(
+                    ((ReplicaReply.ForcedReply) reply).result().bytes(), ForcedResult.class));
+  }
+
+  private static boolean isDone(ReplicaReply reply) {
+    return reply.outcome() == Outcome.DONE;
+  }
+
+  private Optional<ReplicaReply> call(ReplicaCall call) throws InterruptedException {
+    if (!queue.offer(call, this)) {
+      return Optional.empty();
+    }
+    ReplicaReply reply = replies.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    while (reply != null && reply.call() != call.call()) {
+      reply = replies.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+    return Optional.ofNullable(reply);
+  }
+
+  @Override
+  public void send(List<? extends LinkMessage> messages) {
+    for (LinkMessage message : messages) {
+      // There is always room, because only one call waits for its reply at a time.
+      var unused = message instanceof LinkMessage.Reply reply && replies.offer(reply.reply());
+    }
+  }
+}

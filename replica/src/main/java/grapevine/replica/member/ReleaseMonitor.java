@@ -1,0 +1,184 @@
+package grapevine.replica.member;
+
+import grapevine.common.link.LinkMessage;
+import grapevine.common.release.ClusterFeatureLevel;
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.release.FeatureLevelUpgrade;
+import grapevine.common.release.ProcessRelease;
+import grapevine.common.time.HostClock;
+import grapevine.common.tls.ClusterTls;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.protocol.Member;
+import grapevine.protocol.ReplicaReport;
+import grapevine.protocol.VectorTimestamp;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.InputQueue;
+import grapevine.replica.link.FrontEndDirectory;
+import grapevine.replica.link.IncomingLinks;
+import grapevine.replica.link.PeerLinks;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends this process's release to peers and front ends once a second, and receives theirs. Raises
+ * the cluster's feature level as soon as all of them know the higher one (R26). Closes the links of
+ * processes that may no longer take part.
+ */
+public final class ReleaseMonitor {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReleaseMonitor.class);
+
+  private final ProcessRelease mine;
+  private final ClusterTls tls;
+  private final ClusterFeatureLevel level;
+  private final IntSupplier executed;
+  private final boolean isDemo;
+  private final PublishedCoreState view;
+  private final InputQueue queue;
+  private final PeerLinks peers;
+  private final FrontEndDirectory frontEnds;
+  private final IncomingLinks connections;
+  private final CertificateRevocation retirement;
+  private final HostClock clock;
+  private final BooleanSupplier hasMajority;
+  private final FeatureLevelUpgrade rise = new FeatureLevelUpgrade();
+  private final Bootstrap bootstrap;
+  private long proposedAtMillis;
+  private int told = FeatureLevel.FIRST;
+
+  /**
+   * @param executed returns the agreed level that the database here has
+   */
+  public ReleaseMonitor(
+      ClusterTls tls,
+      IntSupplier executed,
+      boolean isDatabaseNew,
+      boolean isDemo,
+      BooleanSupplier hasMajority,
+      PublishedCoreState view,
+      InputQueue queue,
+      PeerLinks peers,
+      FrontEndDirectory frontEnds,
+      IncomingLinks connections,
+      CertificateRevocation retirement,
+      HostClock clock) {
+    this.clock = clock;
+    this.tls = tls;
+    this.level = tls.level();
+    String name = tls.me().name();
+    this.mine = new ProcessRelease(name, ProcessRelease.HERE, level.known());
+    this.executed = executed;
+    this.isDemo = isDemo;
+    this.hasMajority = hasMajority;
+    this.bootstrap = new Bootstrap(isDatabaseNew, level.known());
+    this.proposedAtMillis = nowMillis() - PAUSE.toMillis();
+    this.view = view;
+    this.queue = queue;
+    this.peers = peers;
+    this.frontEnds = frontEnds;
+    this.connections = connections;
+    this.retirement = retirement;
+  }
+
+  /** Whether calls must wait for the first level of a new cluster. */
+  public boolean isBootstrapping() {
+    return bootstrap.isPending();
+  }
+
+  public LinkMessage.Releases message() {
+    return new LinkMessage.Releases(mine, executed.getAsInt(), frontEnds.releases(clock.nanos()));
+  }
+
+  /** Can be called on any thread. */
+  public void heard(LinkMessage.Releases told) {
+    if (told.agreed() == 0) {
+      frontEnds.runs(told.sender());
+    } else {
+      level.learn(told.agreed());
+      note(told);
+    }
+  }
+
+  /** Returns the pause before the next call. */
+  public Duration look() {
+    if (level.agreed() > told) {
+      told = level.agreed();
+      LOG.info("the cluster has agreed on feature level {}", told);
+    }
+    connections.refuseOutdated(tls);
+    retirement.look();
+    LinkMessage.Releases message = message();
+    peers.tell(message);
+    connections.sendReleases(message);
+    note(message);
+    // Front ends have been told the level, so the bootstrap may end now.
+    follow(message.agreed());
+    return bootstrap.isPending() ? Bootstrap.PAUSE : PAUSE;
+  }
+
+  private synchronized void note(LinkMessage.Releases told) {
+    int all = told.sender().level();
+    for (ProcessRelease frontEnd : told.frontEnds()) {
+      all = Math.min(all, frontEnd.level());
+    }
+    rise.heard(told.sender().process(), all, nowMillis());
+  }
+
+  private synchronized void follow(int agreed) {
+    ReplicaReport report = view.report();
+    List<String> taking =
+        report.members().stream().filter(Member::isIn).map(each -> each.id().name()).toList();
+    taking.stream()
+        .filter(name -> peers.state(name).filter(peer -> !peer.linkUp()).isPresent())
+        .forEach(rise::gone);
+    int knownToAll = rise.knownToAll(taking, nowMillis());
+    bootstrap.look(knownToAll, agreed);
+    OptionalInt due = rise.due(taking, agreed, nowMillis());
+    // A cluster without data is not being upgraded, so no old front end is about to come back.
+    if (bootstrap.isPending()
+        && knownToAll > agreed
+        && isEmpty(report)
+        && hasMajority.getAsBoolean()) {
+      due = OptionalInt.of(knownToAll);
+    }
+    // Only the first active member proposes, so that the forced sequence gets the command only
+    // once.
+    if (due.isPresent()
+        && isFirstActive(report)
+        && nowMillis() - proposedAtMillis >= PAUSE.toMillis()) {
+      proposedAtMillis = nowMillis();
+      int to = due.getAsInt();
+      queue.propose(
+          (isEmpty(report) ? RaiseLevel.ofNewCluster(to, isDemo) : new RaiseLevel(to)).toUpdate());
+    }
+  }
+
+  /** Whether every member has said that it holds no record. */
+  private boolean isEmpty(ReplicaReport report) {
+    return VectorTimestamp.ZERO.covers(report.replicaTimestamp())
+        && report.members().stream()
+            .map(member -> member.id().name())
+            .allMatch(
+                name ->
+                    name.equals(mine.process())
+                        || peers.heldBy(name).filter(VectorTimestamp.ZERO::covers).isPresent());
+  }
+
+  private static boolean isFirstActive(ReplicaReport report) {
+    return report.members().stream()
+        .filter(member -> member.state() == Member.State.ACTIVE)
+        .findFirst()
+        .filter(member -> member.id().equals(report.member()))
+        .isPresent();
+  }
+
+  private long nowMillis() {
+    return clock.nanos() / 1_000_000;
+  }
+}

@@ -1,0 +1,10 @@
+package grapevine.replica.provider;
+
+import grapevine.ordering.places.HygieneRating;
+
+/**
+ * What an inspector found at a business.
+ *
+ * @param place null when it is not published, as for caterers who work at home
+ */
+public record HygieneInspection(long fhrsId, String name, HygieneRating rating, Coordinates place) {}

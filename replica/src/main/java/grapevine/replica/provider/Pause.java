@@ -1,6 +1,0 @@
-package grapevine.replica.provider;
-
-/** Lets a worker thread wait. In tests, it moves their clock instead. */
-interface Pause {
-  void millis(long millis) throws InterruptedException;
-}

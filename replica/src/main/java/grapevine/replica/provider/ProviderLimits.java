@@ -1,0 +1,74 @@
+package grapevine.replica.provider;
+
+import java.time.Duration;
+
+/**
+ * The limits for one provider. The provider's rules apply to the whole cluster, but each process
+ * only limits itself. The cluster obeys the rules if only one process sends requests.
+ *
+ * @param total from the call to the last byte of the answer, a second attempt included
+ * @param stopsWhenRefused after 403 or 406 nothing more is sent until the process starts again
+ */
+record ProviderLimits(
+    Duration connect,
+    Duration total,
+    int bodyBytes,
+    Retry retry,
+    RateLimit pace,
+    CircuitBreakerSettings breaking,
+    boolean stopsWhenRefused) {
+  /** A second attempt after a broken connection, 500, 502, 503 or 504. */
+  record Retry(boolean isWanted, int pauseMinMillis, int pauseMaxMillis) {
+    static final Retry NEVER = new Retry(false, 0, 0);
+  }
+
+  /**
+   * How often requests may be sent.
+   *
+   * @param burst this many requests may be sent at once after a pause
+   * @param waitMaxMillis a call waits at most this long for its turn, and is refused if it would
+   *     take longer
+   */
+  record RateLimit(int intervalMillis, int burst, int waitMaxMillis, int atOnce, int perDay) {}
+
+  /**
+   * When to stop calling a provider for a while.
+   *
+   * @param windowSeconds the failures count if they happen within this time; 0 if they must happen
+   *     in a row
+   * @param openMax the pause doubles each time the trial call fails, up to this
+   */
+  record CircuitBreakerSettings(int failures, int windowSeconds, Duration open, Duration openMax) {}
+
+  static ProviderLimits of(ProviderId provider) {
+    return switch (provider) {
+      case POSTCODES_IO ->
+          new ProviderLimits(
+              Duration.ofSeconds(1),
+              Duration.ofSeconds(2),
+              256 << 10,
+              new Retry(true, 150, 400),
+              new RateLimit(200, 10, 0, 10, Integer.MAX_VALUE),
+              new CircuitBreakerSettings(5, 30, Duration.ofSeconds(30), Duration.ofSeconds(30)),
+              false);
+      case OVERPASS ->
+          new ProviderLimits(
+              Duration.ofSeconds(5),
+              OverpassClient.ANSWER_MAX,
+              4 << 20,
+              Retry.NEVER,
+              new RateLimit(10_000, 1, 0, 1, 500),
+              new CircuitBreakerSettings(1, 0, Duration.ofSeconds(60), Duration.ofMinutes(15)),
+              true);
+      case FSA ->
+          new ProviderLimits(
+              Duration.ofSeconds(2),
+              Duration.ofSeconds(8),
+              2 << 20,
+              new Retry(true, 1_000, 1_000),
+              new RateLimit(1_000, 1, 2_000, 1, Integer.MAX_VALUE),
+              new CircuitBreakerSettings(3, 0, Duration.ofMinutes(5), Duration.ofMinutes(5)),
+              false);
+    };
+  }
+}

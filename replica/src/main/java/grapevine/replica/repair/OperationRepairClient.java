@@ -1,0 +1,84 @@
+package grapevine.replica.repair;
+
+import grapevine.common.HostPort;
+import grapevine.common.codec.MalformedMessageException;
+import grapevine.common.codec.WireCodec;
+import grapevine.common.tls.ClusterTls;
+import grapevine.common.tls.ReplicaConnections;
+import grapevine.protocol.CallId;
+import grapevine.protocol.LogRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the other replica managers for operations whose rows are damaged here. Waits for the answer.
+ * Used by one thread.
+ */
+public final class OperationRepairClient {
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+  private static final int ANSWER_BYTES_MAX = 4 << 20;
+  private static final Logger LOG = LoggerFactory.getLogger(OperationRepairClient.class);
+
+  private final Supplier<Map<String, HostPort>> peers;
+  private final ClusterTls tls;
+  private final ReplicaConnections connections;
+  // Created on first use, because most replica managers never need it.
+  private HttpClient http;
+
+  /**
+   * @param peers returns the current peers and their addresses
+   */
+  public OperationRepairClient(Supplier<Map<String, HostPort>> peers, ClusterTls tls) {
+    this.peers = peers;
+    this.tls = tls;
+    this.connections = new ReplicaConnections(tls);
+  }
+
+  Set<String> peers() {
+    return peers.get().keySet();
+  }
+
+  /** Empty when the peer does not have it or does not answer. */
+  Optional<LogRecord> ask(String peer, CallId callId) throws InterruptedException {
+    HostPort address = peers.get().get(peer);
+    if (address == null) {
+      return Optional.empty();
+    }
+    try {
+      HttpResponse<InputStream> response =
+          http()
+              .send(
+                  connections
+                      .request(address.uri("http", OperationRepairSource.PATH + callId))
+                      .timeout(ANSWER_MAX)
+                      .build(),
+                  HttpResponse.BodyHandlers.ofInputStream());
+      try (InputStream body = response.body()) {
+        byte[] bytes = body.readNBytes(ANSWER_BYTES_MAX);
+        return response.statusCode() == 200
+            ? Optional.of(WireCodec.decodeLogRecord(bytes))
+            : Optional.empty();
+      }
+    } catch (IOException | MalformedMessageException e) {
+      LOG.warn("{} cannot be asked for operation {}: {}", peer, callId, e.toString());
+      return Optional.empty();
+    }
+  }
+
+  private HttpClient http() {
+    if (http == null) {
+      http = HttpClient.newBuilder().connectTimeout(CONNECT_MAX).sslContext(tls.context()).build();
+    }
+    return http;
+  }
+}

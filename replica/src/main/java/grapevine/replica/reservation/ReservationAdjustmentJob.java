@@ -1,0 +1,64 @@
+package grapevine.replica.reservation;
+
+import grapevine.common.time.Scheduler;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.Adjustments;
+import grapevine.replica.input.PublishedCoreState;
+import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.replica.input.JobWakeups;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets orders give back what they took, or take it again (invariant 31). A front end does it at
+ * once for the orders that it ends. This is for all others, such as expired ones. Every replica
+ * manager tries, because the same update counts once.
+ */
+public final class ReservationAdjustmentJob {
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  /** The pause while no order is listed. A change of the list ends it. */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(10);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReservationAdjustmentJob.class);
+
+  private final PublishedCoreState view;
+  private final InternalUpdateSubmitter updates;
+  private final Adjustments adjustments;
+
+  public ReservationAdjustmentJob(PublishedCoreState view, InputQueue queue, Adjustments adjustments) {
+    this.view = view;
+    this.updates = new InternalUpdateSubmitter(queue);
+    this.adjustments = adjustments;
+  }
+
+  public void start(Scheduler scheduler, JobWakeups wakeups) {
+    wakeups.on(Subjects.ofAdjustments(), scheduler.pace("reservations", Duration.ZERO, this::look));
+  }
+
+  private Duration look() throws InterruptedException {
+    if (!adjustments.isAny()) {
+      return IDLE_PAUSE;
+    }
+    if (PublishedCoreState.isActive(view.report())) {
+      adjust();
+    }
+    return PAUSE;
+  }
+
+  /** An order stays listed until it is adjusted, so a later look repeats what was refused. */
+  private void adjust() throws InterruptedException {
+    try {
+      for (AdjustReservation adjustment : adjustments.next()) {
+        if (updates.force(adjustment.toUpdate()).isEmpty()) {
+          return;
+        }
+      }
+    } catch (RuntimeException e) {
+      LOG.error("orders give nothing back here for now: check the disk", e);
+    }
+  }
+}

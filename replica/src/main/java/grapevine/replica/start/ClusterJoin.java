@@ -1,0 +1,262 @@
+package grapevine.replica.start;
+
+import grapevine.common.HostPort;
+import grapevine.common.snapshot.SnapshotDownload;
+import grapevine.common.tls.ClusterTls;
+import grapevine.database.DiskFullCheck;
+import grapevine.database.DurableFiles;
+import grapevine.database.SnapshotInstall;
+import grapevine.database.SnapshotRefusedException;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import grapevine.replica.link.AddressBook;
+import grapevine.replica.link.PeerAddresses;
+import grapevine.replica.member.MemberClient;
+import grapevine.replica.member.MembersPage;
+import grapevine.replica.member.RetiredMemberFiles;
+import grapevine.replica.process.ExitCode;
+import grapevine.replica.process.ReplicaConfiguration;
+import grapevine.replica.process.ReplicaFailure;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the database of a new member (R17, R18): the others agree on the member, and it installs
+ * a snapshot from one of them. Its incarnation is drawn once and kept in a file until the database
+ * has it. A process that is killed while joining therefore continues with the same incarnation, and
+ * leaves no unused member behind.
+ */
+public final class ClusterJoin {
+  public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** The file with the incarnation that joins. It is deleted when the database has it. */
+  private static final String WANTED = "join.wanted";
+
+  /** The file with the incarnation that the others have retired. */
+  private static final String RETIRED = "retired.wanted";
+
+  private static final String DOWNLOAD = "snapshot.download";
+  private static final long PAUSE_NANOS = 500_000_000;
+  private static final long PROGRESS_NANOS = 1_000_000_000;
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+
+  private final ReplicaConfiguration configuration;
+  private final HostPort advertised;
+  private final ClusterTls tls;
+  private final Map<String, HostPort> peers;
+  private final LongSupplier newIncarnation;
+  private final Duration patience;
+  private final MemberClient client;
+  private final TreeMap<String, String> problems = new TreeMap<>();
+  private boolean isNoRoom;
+
+  /**
+   * @param advertised the address at which the others reach this replica manager
+   * @param peers other replica managers with known addresses, which may also let it in
+   */
+  public ClusterJoin(
+      ReplicaConfiguration configuration,
+      HostPort advertised,
+      ClusterTls tls,
+      Map<String, HostPort> peers,
+      LongSupplier newIncarnation,
+      Duration patience) {
+    this.configuration = configuration;
+    this.advertised = advertised;
+    this.tls = tls;
+    this.peers = peers;
+    this.newIncarnation = newIncarnation;
+    this.patience = patience;
+    this.client = new MemberClient(tls);
+  }
+
+  /** Makes this replica manager return as a new member at its next start. */
+  public static void retired(Path data, MemberId me) {
+    try {
+      DurableFiles.write(data.resolve(RETIRED), Long.toHexString(me.incarnation()));
+    } catch (IOException e) {
+      LOG.warn("the next start will not know that the others go on without {}", me, e);
+    }
+  }
+
+  /**
+   * Moves the data of a retired incarnation aside. Then joins the cluster, if there is no database
+   * and this replica manager is to join. Returns when that is done.
+   */
+  public void joinIfWanted() throws IOException {
+    Path data = configuration.data();
+    Files.createDirectories(data);
+    leaveOldBehind();
+    boolean hasDatabase = hasDatabase();
+    if (hasDatabase && !configuration.membership().join().isEmpty()) {
+      LOG.info("{} is a member already: --join is not needed any more", configuration.name());
+    }
+    boolean isWanted =
+        Files.exists(data.resolve(WANTED)) || !configuration.membership().join().isEmpty();
+    if (!hasDatabase && isWanted) {
+      join(incarnation());
+    }
+    Files.deleteIfExists(data.resolve(WANTED));
+  }
+
+  // Each step can be repeated: after an interruption, the next start begins with the first one.
+  private void leaveOldBehind() throws IOException {
+    Path marker = configuration.data().resolve(RETIRED);
+    if (!Files.exists(marker)) {
+      return;
+    }
+    MemberId old = member(Files.readString(marker));
+    MemberId me = incarnation();
+    LOG.warn("{} was retired by the others: it comes back as {}", old, me);
+    RetiredMemberFiles.moveAside(configuration.data(), old);
+    Files.delete(marker);
+  }
+
+  private boolean hasDatabase() {
+    Path data = configuration.data();
+    return Files.exists(data.resolve("replica.db")) || Files.exists(data.resolve("replica.db.new"));
+  }
+
+  private MemberId incarnation() throws IOException {
+    Path file = configuration.data().resolve(WANTED);
+    if (!Files.exists(file)) {
+      DurableFiles.write(file, Long.toHexString(newIncarnation.getAsLong()));
+    }
+    return member(Files.readString(file));
+  }
+
+  private MemberId member(String incarnation) {
+    return new MemberId(configuration.name(), Long.parseUnsignedLong(incarnation.trim(), 16));
+  }
+
+  private void join(MemberId drawn) throws IOException {
+    MemberId me = drawn;
+    requireReachable();
+    long deadlineNanos = System.nanoTime() + patience.toNanos();
+    long saidNanos = System.nanoTime();
+    do {
+      for (URI candidate : candidates()) {
+        try {
+          if (joinBy(candidate, me)) {
+            return;
+          }
+        } catch (MemberClient.RetiredException e) {
+          LOG.warn("{} was given up by the others before it was in: it joins as another", me);
+          Files.delete(configuration.data().resolve(WANTED));
+          me = incarnation();
+        }
+      }
+      if (System.nanoTime() - saidNanos >= PROGRESS_NANOS) {
+        saidNanos = System.nanoTime();
+        LOG.info("{} is not in yet: {}", me, problems);
+      }
+      LockSupport.parkNanos(PAUSE_NANOS);
+    } while (System.nanoTime() - deadlineNanos < 0);
+    if (isNoRoom) {
+      throw ReplicaFailure.noRoom(configuration.data());
+    }
+    throw notJoined("nobody has let it in within " + patience.toSeconds() + " s: " + problems);
+  }
+
+  private void requireReachable() {
+    if (candidates().isEmpty()) {
+      throw notJoined("no other member is known: name one with --join URL");
+    }
+    if (PeerAddresses.isWildcard(advertised)) {
+      throw notJoined("the others have to know where it is: name it with --advertise HOST:PORT");
+    }
+  }
+
+  private Set<URI> candidates() {
+    Set<URI> urls = new LinkedHashSet<>();
+    for (URI seed : configuration.membership().join()) {
+      urls.addAll(MemberClient.everyAddressOf(seed));
+    }
+    peers.values().forEach(peer -> urls.add(peer.uri("http", "/")));
+    urls.remove(advertised.uri("http", "/"));
+    return urls;
+  }
+
+  /** Returns false if another member, or a later try, may succeed. */
+  private boolean joinBy(URI candidate, MemberId me) throws IOException {
+    try {
+      MembersPage agreed =
+          client.join(
+              candidate, me.name(), Long.toHexString(me.incarnation()), advertised.toString());
+      new AddressBook(configuration.data()).keep(addresses(agreed, candidate));
+      install(candidate, me);
+      LOG.info("{} has joined by the snapshot of {}", me, agreed.name());
+      return true;
+    } catch (MemberClient.RetiredException e) {
+      throw e;
+    } catch (MemberClient.Refused e) {
+      throw notJoined(e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      if (!(e instanceof SnapshotRefusedException) && !DatabaseRecovery.isWorthAnotherTry(e)) {
+        throw e;
+      }
+      isNoRoom = DiskFullCheck.isMissingFor(e);
+      problems.put(candidate.getAuthority(), String.valueOf(e.getMessage()));
+    }
+    return false;
+  }
+
+  private void install(URI donor, MemberId me) throws IOException {
+    Path download = configuration.data().resolve(DOWNLOAD);
+    try {
+      SnapshotDownload.fetch(donor, tls, download, new ProgressLogger(me));
+      SnapshotInstall.join(configuration.data(), me, download);
+    } finally {
+      Files.deleteIfExists(download);
+    }
+  }
+
+  private static Map<String, HostPort> addresses(MembersPage agreed, URI answered) {
+    TreeMap<String, HostPort> addresses = new TreeMap<>();
+    for (MembersPage.Entry entry : agreed.members()) {
+      PeerAddresses.address(new Member(entry.id(), entry.state(), entry.address(), entry.since(), 0))
+          .ifPresent(address -> addresses.put(entry.name(), address));
+    }
+    addresses.putIfAbsent(agreed.name(), HostPort.of(answered));
+    return addresses;
+  }
+
+  private ReplicaFailure notJoined(String reason) {
+    return new ReplicaFailure(
+        ExitCode.NOT_JOINED,
+        configuration.name()
+            + " is no member: "
+            + reason
+            + "; started again with the same command it goes on where it is",
+        null);
+  }
+
+  /** Logs the progress of the download once a second. */
+  private static final class ProgressLogger implements SnapshotDownload.Progress {
+    private final MemberId me;
+    private long saidNanos = System.nanoTime();
+
+    ProgressLogger(MemberId me) {
+      this.me = me;
+    }
+
+    @Override
+    public void at(long done, long total) {
+      if (System.nanoTime() - saidNanos >= PROGRESS_NANOS) {
+        saidNanos = System.nanoTime();
+        LOG.info("{} has {} of {} MiB of the snapshot", me, done >> 20, total >> 20);
+      }
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package grapevine.replica.start;
+
+import grapevine.common.HostPort;
+import grapevine.common.snapshot.SnapshotDownload;
+import grapevine.common.tls.ClusterTls;
+import grapevine.database.BeyondRepairException;
+import grapevine.database.DamagedRecordException;
+import grapevine.database.DatabaseRefusedException;
+import grapevine.database.DiskFullCheck;
+import grapevine.database.ReplicaDatabase;
+import grapevine.database.SalvagedDatabase;
+import grapevine.database.SnapshotInstall;
+import grapevine.database.SnapshotRefusedException;
+import grapevine.database.StorageFailedException;
+import grapevine.protocol.DiskFullException;
+import grapevine.replica.process.ExitCode;
+import grapevine.replica.process.ReplicaConfiguration;
+import grapevine.replica.process.ReplicaFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the database. If it is damaged, or lacks records that the peers have discarded, it is first
+ * repaired from a peer's snapshot, unless this could lose records that only this disk has (R18).
+ *
+ * @param patience how long to try peers that do not answer. After a power cut, all start at the
+ *     same time
+ */
+public record DatabaseRecovery(
+    ReplicaConfiguration configuration,
+    ClusterTls tls,
+    Map<String, HostPort> peers,
+    LongSupplier newIncarnation,
+    Duration patience) {
+  public static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  private static final String WANTED = "snapshot.wanted";
+  private static final String DOWNLOAD = "snapshot.download";
+  private static final long PAUSE_NANOS = 500_000_000;
+  private static final int PROBE_BYTES = 64 << 10;
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseRecovery.class);
+
+  /** Makes the next start fetch a snapshot, if the failure calls for one. */
+  public static void want(Path data, ReplicaFailure failure) {
+    boolean isDamaged =
+        failure.getCause() instanceof DamagedRecordException
+            || (failure.getCause() instanceof StorageFailedException e && e.isDamage());
+    if (!isDamaged && failure.exitCode() != ExitCode.SNAPSHOT_NEEDED) {
+      return;
+    }
+    try {
+      Files.writeString(data.resolve(WANTED), failure.exitCode() + ": " + failure.getMessage());
+    } catch (IOException e) {
+      LOG.warn("cannot note for the next start that a snapshot is needed", e);
+    }
+  }
+
+  public ReplicaDatabase open() {
+    return open(() -> {});
+  }
+
+  /** Joins the cluster first, if this replica manager is asked to. That creates the database. */
+  public ReplicaDatabase openAfter(ClusterJoin joining) {
+    return open(joining::joinIfWanted);
+  }
+
+  private interface Preparation {
+    void run() throws IOException;
+  }
+
+  private ReplicaDatabase open(Preparation preparation) {
+    try {
+      preparation.run();
+      Path wanted = configuration.data().resolve(WANTED);
+      if (Files.exists(wanted)) {
+        repairIfPossible(Files.readString(wanted));
+        return opened();
+      }
+      try {
+        return opened();
+      } catch (DamagedRecordException e) {
+        repair(e.finding());
+        return opened();
+      }
+    } catch (BeyondRepairException e) {
+      throw new ReplicaFailure(ExitCode.DATABASE_DAMAGED, e.getMessage(), e);
+    } catch (NoSnapshotException e) {
+      throw new ReplicaFailure(
+          ExitCode.DATABASE_DAMAGED,
+          e.getMessage()
+              + ": check the other replica managers, which repair their own data while they run;"
+              + " then start this one again",
+          null);
+    } catch (DamagedRecordException e) {
+      throw new ReplicaFailure(ExitCode.DATABASE_REFUSED, e.getMessage(), e.getCause());
+    } catch (DatabaseRefusedException e) {
+      throw unlessNoRoom(
+          e, new ReplicaFailure(ExitCode.DATABASE_REFUSED, e.getMessage(), e.getCause()));
+    } catch (StorageFailedException | DiskFullException e) {
+      throw unlessNoRoom(e, new ReplicaFailure(ExitCode.STORAGE_FAILED, e.getMessage(), e));
+    } catch (IOException | UncheckedIOException e) {
+      throw unlessNoRoom(
+          e,
+          new ReplicaFailure(
+              ExitCode.STORAGE_FAILED,
+              "cannot work in " + configuration.data() + ": " + e.getMessage() + "; check the disk",
+              e));
+    }
+  }
+
+  /** SQLite does not always report that the disk was full, so this also looks at the disk. */
+  private ReplicaFailure unlessNoRoom(Exception cause, ReplicaFailure otherwise) {
+    boolean isNoRoom =
+        DiskFullCheck.isMissingFor(cause)
+            || (cause.getCause() != null
+                && DiskFullCheck.isMissingIn(configuration.data(), PROBE_BYTES));
+    return isNoRoom ? ReplicaFailure.noRoom(configuration.data()) : otherwise;
+  }
+
+  private ReplicaDatabase opened() {
+    return ReplicaDatabase.open(configuration.data(), configuration.name(), newIncarnation);
+  }
+
+  /**
+   * Installs a snapshot, as the last run has asked for. If no peer has one, a database that only
+   * lacks records is used as it is. The process stops again when a peer shows what is missing.
+   */
+  private void repairIfPossible(String lastFailure) throws IOException {
+    try {
+      repair("its last run ended with " + lastFailure);
+    } catch (NoSnapshotException e) {
+      if (!lastFailure.startsWith(ExitCode.SNAPSHOT_NEEDED.name())) {
+        throw e;
+      }
+      LOG.warn("{} starts with its old data: {}", configuration.name(), e.getMessage());
+    }
+  }
+
+  private void repair(String reason) throws IOException {
+    LOG.error("{} needs a peer's snapshot: {}", configuration.name(), reason);
+    try (SalvagedDatabase salvage = SalvagedDatabase.read(configuration.data())) {
+      String from = installFromAny(salvage);
+      Files.deleteIfExists(configuration.data().resolve(WANTED));
+      LOG.info("{} is mended from the snapshot of {}", configuration.name(), from);
+    } finally {
+      Files.deleteIfExists(configuration.data().resolve(DOWNLOAD));
+    }
+  }
+
+  private String installFromAny(SalvagedDatabase salvage) throws IOException {
+    long deadlineNanos = System.nanoTime() + patience.toNanos();
+    TreeMap<String, String> problems = new TreeMap<>();
+    boolean isNoRoom = false;
+    do {
+      for (Map.Entry<String, HostPort> peer : peers.entrySet()) {
+        try {
+          install(salvage, peer.getValue());
+          return peer.getKey();
+        } catch (SnapshotRefusedException e) {
+          if (e.isWrongDisk()) {
+            throw new ReplicaFailure(ExitCode.WRONG_DISK, e.getMessage(), e);
+          }
+          problems.put(peer.getKey(), e.getMessage());
+        } catch (IOException | RuntimeException e) {
+          if (!isWorthAnotherTry(e)) {
+            throw e;
+          }
+          isNoRoom = DiskFullCheck.isMissingFor(e);
+          problems.put(peer.getKey(), e.getMessage());
+        }
+      }
+      LockSupport.parkNanos(peers.isEmpty() ? 0 : PAUSE_NANOS);
+    } while (System.nanoTime() - deadlineNanos < 0 && !peers.isEmpty());
+    if (isNoRoom) {
+      throw ReplicaFailure.noRoom(configuration.data());
+    }
+    throw new NoSnapshotException(problems);
+  }
+
+  private static final class NoSnapshotException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NoSnapshotException(Map<String, String> problems) {
+      super(
+          "no peer gave a snapshot that can be used ("
+              + (problems.isEmpty() ? "there is no peer" : problems)
+              + ")");
+    }
+  }
+
+  /**
+   * Whether an installation that failed like this can succeed with another peer's snapshot, or when
+   * the disk has room again. The old database stays until the new one is complete.
+   */
+  public static boolean isWorthAnotherTry(Exception e) {
+    return e instanceof IOException
+        || e instanceof DatabaseRefusedException
+        || e instanceof DamagedRecordException
+        || DiskFullCheck.isMissingFor(e);
+  }
+
+  private void install(SalvagedDatabase salvage, HostPort peer) throws IOException {
+    Path download = configuration.data().resolve(DOWNLOAD);
+    SnapshotDownload.fetch(peer.uri("http", "/"), tls, download, SnapshotDownload.Progress.NONE);
+    SnapshotInstall.install(salvage, download);
+  }
+}

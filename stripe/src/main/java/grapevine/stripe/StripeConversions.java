@@ -1,0 +1,51 @@
+package grapevine.stripe;
+
+import com.stripe.model.PaymentIntent;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.Statement.Stage;
+import java.util.Map;
+
+/** Stripe's objects in the words of our book. */
+final class StripeConversions {
+  private StripeConversions() {}
+
+  /** The PaymentIntent decides. After a declined card it waits for the next one. */
+  static Stage stage(PaymentIntent intent) {
+    return switch (intent.getStatus()) {
+      case "requires_capture" -> Stage.HELD;
+      case "succeeded" -> Stage.TAKEN;
+      case "canceled" -> Stage.RELEASED;
+      default -> Stage.OPEN;
+    };
+  }
+
+  /** What is held or taken. */
+  static long pence(PaymentIntent intent) {
+    return switch (stage(intent)) {
+      case HELD -> intent.getAmountCapturable();
+      case TAKEN -> intent.getAmountReceived();
+      case OPEN, RELEASED -> 0;
+    };
+  }
+
+  static Statement.Refunded refunded(com.stripe.model.Refund refund) {
+    Refund.State state =
+        switch (refund.getStatus()) {
+          case "succeeded" -> Refund.State.DONE;
+          case "failed", "canceled" -> Refund.State.FAILED;
+          default -> Refund.State.PENDING;
+        };
+    String ours = value(refund.getMetadata(), MetadataKeys.REFUND);
+    return new Statement.Refunded(
+        ours == null ? refund.getId() : ours,
+        refund.getAmount(),
+        state,
+        refund.getCreated() * 1_000);
+  }
+
+  /** Null if it is absent. */
+  static String value(Map<String, String> metadata, String name) {
+    return metadata == null ? null : metadata.get(name);
+  }
+}

@@ -1,0 +1,72 @@
+package grapevine.stripe;
+
+import com.stripe.Stripe;
+import com.stripe.exception.ApiConnectionException;
+import com.stripe.net.HttpClient;
+import com.stripe.net.HttpContent;
+import com.stripe.net.HttpHeaders;
+import com.stripe.net.StripeRequest;
+import com.stripe.net.StripeResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import okhttp3.ConnectionPool;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+
+/**
+ * Carries the calls of Stripe's library. The library's own transport has no limit for a whole call,
+ * follows redirects, and tells Stripe the versions of the system and of Java.
+ */
+final class StripeHttpClient extends HttpClient {
+  private static final long ANSWER_BYTES_MAX = 8 << 20;
+  private static final int IDLE_CONNECTIONS_MAX = 32;
+
+  private final URI baseUrl;
+  private final OkHttpClient http;
+
+  StripeHttpClient(String baseUrl, Duration callMax) {
+    this.baseUrl = URI.create(baseUrl);
+    http =
+        new OkHttpClient.Builder()
+            .callTimeout(callMax)
+            .readTimeout(callMax)
+            .followRedirects(false)
+            .connectionPool(new ConnectionPool(IDLE_CONNECTIONS_MAX, 20, TimeUnit.SECONDS))
+            .build();
+  }
+
+  @Override
+  public StripeResponse request(StripeRequest call) throws ApiConnectionException {
+    // A call that forgets its options would otherwise pass a stand-in by, and reach Stripe.
+    if (!call.url().getHost().equals(baseUrl.getHost())) {
+      throw new IllegalStateException("the call is not for " + baseUrl);
+    }
+    HttpContent content = call.content();
+    RequestBody body =
+        content == null
+            ? null
+            : RequestBody.create(content.byteArrayContent(), MediaType.get(content.contentType()));
+    Request.Builder request =
+        new Request.Builder()
+            .url(call.url())
+            .method(call.method().name(), body)
+            .header("User-Agent", "Stripe/v1 JavaBindings/" + Stripe.VERSION);
+    call.headers().map().forEach((name, values) -> request.header(name, String.join(",", values)));
+    try (Response response = http.newCall(request.build()).execute()) {
+      if (response.body().source().request(ANSWER_BYTES_MAX)) {
+        throw new IOException("the answer is too long");
+      }
+      return new StripeResponse(
+          response.code(),
+          HttpHeaders.of(response.headers().toMultimap()),
+          response.body().string());
+    } catch (IOException e) {
+      throw new ApiConnectionException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

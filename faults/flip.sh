@@ -46,11 +46,11 @@ repaired_rows() { # name
 
 # Counts the starts at which the replica manager found a damaged log row and fetched everything from a peer.
 mended_starts() { # name
-  grep -c 'is mended from the snapshot' "$data/logs/$1.log"
+  grep -c 'was repaired from the snapshot' "$data/logs/$1.log"
 }
 
 # The peers' disks may be damaged too. Once the peers have repaired them, their snapshots can be used.
-needs_another_start() { last_words "$1" | grep -q 'no peer gave a snapshot that can be used'; }
+needs_another_start() { last_words "$1" | grep -q 'no peer provided a usable snapshot'; }
 
 last_words() { grep -v '^\s' "$data/logs/$1.log" | tail -n 2; }
 
@@ -78,7 +78,7 @@ one_cycle() {
   done
   if ! is_running "$name"; then
     # If the last records of its own log may be damaged, it cannot know what it has already sent to others.
-    last_words "$name" | grep -q 'may hold own records' ||
+    last_words "$name" | grep -q "may hold this member's own records" ||
       fail "$cycle_text, which then refused to start: $(last_words "$name")"
     refused=$((refused + 1))
     rows=0

@@ -31,7 +31,7 @@ public record Hash128(long high, long low) implements Comparable<Hash128> {
   @JsonCreator
   public static Hash128 ofHex(String hex) {
     if (hex.length() != HEX_CHARS || !hex.equals(hex.toLowerCase(java.util.Locale.ROOT))) {
-      throw new IllegalArgumentException("a hash is 32 lower-case hex digits");
+      throw new IllegalArgumentException("a hash must be 32 lower-case hex digits");
     }
     return new Hash128(
         HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));

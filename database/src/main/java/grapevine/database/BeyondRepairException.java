@@ -9,8 +9,8 @@ public final class BeyondRepairException extends RuntimeException {
 
   BeyondRepairException(String what) {
     super(
-        "the database is damaged beyond repair from a peer: "
+        "the database is damaged and cannot be repaired from a peer: "
             + what
-            + "; keep the data directory for inspection and let the others go on");
+            + "; keep the data directory for inspection and let the other members continue " + "without this one");
   }
 }

@@ -130,7 +130,7 @@ public final class ClusterRestore {
     Path target = directory.resolve(DatabaseFile.NAME);
     if (Files.exists(target)) {
       throw new DatabaseRefusedException(
-          target + " exists: choose another data directory, nothing is overwritten");
+          target + " exists: choose a different data directory; nothing was overwritten");
     }
     Path unfinished = directory.resolve(DatabaseFile.NAME + ".restoring");
     copy(prepared, unfinished);

@@ -18,7 +18,7 @@ public final class DamagedRecordException extends RuntimeException {
   DamagedRecordException(String table, String key, String detail, Throwable cause) {
     super(
         finding(table, key, detail)
-            + "; check the disk, then start again: the database is repaired from a peer's snapshot",
+            + "; check the disk, then restart: the database will be repaired from a peer's snapshot",
         cause);
     this.table = table;
     this.key = key;

@@ -82,7 +82,7 @@ public final class DatabaseCopy {
     new LogTable(connection, state.logFirst()).recover(state.logWritten());
     if (new OperationTable(connection, members).verify() != state.digest()) {
       throw new DamagedRecordException(
-          "operation", "*", "the rows together do not have the digest that was written");
+          "operation", "*", "the digest of all rows does not match the stored digest");
     }
   }
 

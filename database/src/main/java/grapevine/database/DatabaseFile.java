@@ -162,7 +162,7 @@ record DatabaseFile(
     if (Schema.isMissing(connection)) {
       MemberId created = new MemberId(name, newIncarnation.getAsLong());
       if (!created.isKnown()) {
-        throw new IllegalArgumentException("an incarnation is never " + MemberId.UNMET);
+        throw new IllegalArgumentException("an incarnation must not be " + MemberId.UNMET);
       }
       Schema.create(connection);
       table.replace(created);

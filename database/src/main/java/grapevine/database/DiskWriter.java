@@ -362,7 +362,7 @@ final class DiskWriter implements AutoCloseable {
       connection.rollback();
       connection.checkpointFrom(0);
     } catch (DiskFullException | StorageFailedException | DamagedRecordException e) {
-      LOG.warn("the log's newest rows stay beside the database: {}", e.getMessage());
+      LOG.warn("cannot move the newest log rows into the database, so they stay in the tail files: {}", e.getMessage());
     } finally {
       purges.close();
       tail.close();

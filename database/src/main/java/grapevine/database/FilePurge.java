@@ -81,7 +81,7 @@ final class FilePurge {
       connection.emptyWriteAheadLog();
       throw e;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot purge beside " + file.path() + ": " + e, e);
+      throw new UncheckedIOException("cannot purge the files of " + file.path() + ": " + e, e);
     }
   }
 
@@ -134,7 +134,7 @@ final class FilePurge {
     long needed = roomToRewrite(bytes);
     if (!hasRoomFor.test(needed)) {
       throw new DiskFullException(
-          "clearing erased data from %s needs %d MiB of free space for a while: free some, or enlarge the disk"
+          "clearing erased data from %s temporarily needs %d MiB of free disk space: free some space, or enlarge the disk"
               .formatted(file.path(), needed >> 20),
           null);
     }
@@ -143,7 +143,7 @@ final class FilePurge {
     if (isRewritten) {
       file.gaps().markClean();
       long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-      LOG.info("the database is written anew: {} MiB in {} ms", bytes >> 20, tookMillis);
+      LOG.info("rewrote the database file: {} MiB in {} ms", bytes >> 20, tookMillis);
     }
     return isRewritten;
   }
@@ -153,7 +153,7 @@ final class FilePurge {
     long bytes = Files.size(log);
     if (!file.writeback().during(() -> connection.emptyWriteAheadLog(bytes, () -> isInTheWay))) {
       if (!isInTheWay) {
-        LOG.info("the purge waits for a long read of the database, such as a backup");
+        LOG.info("the purge is waiting for a long database read to finish, such as a backup");
       }
       return false;
     }

@@ -55,7 +55,7 @@ final class IncrementalSync implements AutoCloseable {
         temporary.look();
       }
     } catch (IOException e) {
-      LOG.warn("commits may wait for the purge, whose writes are not synced: {}", e.toString());
+      LOG.warn("cannot sync the purge's writes incrementally, so commits may be delayed: {}", e.toString());
       isWriting = false;
       letGoOfTemporaryFiles();
     }
@@ -78,7 +78,7 @@ final class IncrementalSync implements AutoCloseable {
     try {
       temporary.close();
     } catch (IOException e) {
-      LOG.warn("a temporary file of the purge was not closed: {}", e.toString());
+      LOG.warn("cannot close a temporary file of the purge: {}", e.toString());
     }
   }
 

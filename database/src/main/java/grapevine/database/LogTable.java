@@ -291,7 +291,7 @@ final class LogTable {
     LogRecord record = records.get(dot);
     if (record == null) {
       throw new DamagedRecordException(
-          TABLE, Long.toString(id), "it names record " + dot + ", which is not there");
+          TABLE, Long.toString(id), "the row refers to record " + dot + ", which is missing");
     }
     return record;
   }

@@ -139,7 +139,7 @@ final class LogTail implements AutoCloseable {
       }
     } catch (IOException e) {
       if (DiskFullCheck.isMissingFor(e)) {
-        throw new DiskFullException("no room on the disk for the log: " + e.getMessage(), e);
+        throw new DiskFullException("no disk space left for the log: " + e.getMessage(), e);
       }
       throw failed("write", e);
     }
@@ -210,7 +210,7 @@ final class LogTail implements AutoCloseable {
         DurableFiles.syncDirectory(database.toAbsolutePath().getParent());
       }
     } catch (IOException e) {
-      throw failed("delete the file beside", e);
+      throw failed("delete the unused tail file next to", e);
     }
   }
 

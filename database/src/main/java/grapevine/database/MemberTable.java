@@ -51,7 +51,7 @@ record MemberTable(SqliteConnection connection) {
       checksum(member).verify(row.getLong(7), TABLE, name);
       return member;
     } catch (IllegalArgumentException | NullPointerException e) {
-      throw new DamagedRecordException(TABLE, String.valueOf(name), "it makes no sense", e);
+      throw new DamagedRecordException(TABLE, String.valueOf(name), "the row has invalid values", e);
     }
   }
 

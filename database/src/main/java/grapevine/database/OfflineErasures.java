@@ -72,7 +72,7 @@ final class OfflineErasures {
     try {
       return steps.next(new CommittedState(rows, view));
     } catch (CommittedState.Outdated e) {
-      throw new IllegalStateException("somebody else writes the tables", e);
+      throw new IllegalStateException("the tables were changed by a concurrent writer", e);
     }
   }
 }

@@ -158,7 +158,7 @@ record OpenWorkTable(SqliteConnection connection) {
     Listing listing = decode(row.getLong(1), row.getBytes(5));
     CallId order = OperationTable.callIdIn(row, 3);
     if (!listing.place().equals(new ListCursor(row.getLong(2), order))) {
-      throw new DamagedRecordException(TABLE, order.toString(), "its columns are not its entry's");
+      throw new DamagedRecordException(TABLE, order.toString(), "its key columns do not match its entry");
     }
     return listing;
   }

@@ -69,7 +69,7 @@ final class OpenWorkWriter {
       facts.forEach(fact -> from.find(fact).ifPresent(rows::add));
       return rows;
     } catch (DamagedRecordException e) {
-      LOG.warn("an order is listed anew when its rows are repaired: {}", e.finding());
+      LOG.warn("an order has damaged rows; it will be indexed again after they are repaired: {}", e.finding());
       isIncomplete = true;
       throw new RowsOnDisk.Damaged(e);
     }
@@ -155,7 +155,7 @@ final class OpenWorkWriter {
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
         changes += rows.stream().filter(OpenWorkWriter::isEventOrClaim).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {
-          LOG.info("looking for open orders, which is needed once: {} orders were read", orders);
+          LOG.info("building the index of open orders (needed only once): {} orders read so far", orders);
         }
       }
     }
@@ -188,7 +188,7 @@ final class OpenWorkWriter {
     try {
       return operations.find(call);
     } catch (DamagedRecordException e) {
-      LOG.warn("a row is listed anew when it is repaired: {}", e.finding());
+      LOG.warn("a row is damaged; it will be indexed again after it is repaired: {}", e.finding());
       isIncomplete = true;
       return Optional.empty();
     }

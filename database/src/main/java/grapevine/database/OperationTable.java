@@ -282,7 +282,7 @@ record OperationTable(
       throw new DamagedRecordException(
           StoredOperation.TABLE,
           Long.toString(found.id()),
-          "its columns are not those of the row in it");
+          "its lookup columns do not match the stored operation");
     }
     return row;
   }
@@ -312,7 +312,7 @@ record OperationTable(
     OperationRow row = StoredOperation.decode(bytes, asked, members);
     if (!isAsked.test(row)) {
       throw new DamagedRecordException(
-          StoredOperation.TABLE, asked.toString(), "it is the row of " + row.callId());
+          StoredOperation.TABLE, asked.toString(), "the lookup returned the row of " + row.callId());
     }
     return row;
   }

@@ -191,7 +191,7 @@ final class PageGapCleaner implements AutoCloseable {
   }
 
   private void warn(IOException e) {
-    LOG.warn("the next purge rewrites all of {}: {}", database, e.toString());
+    LOG.warn("cannot keep the unused space of {} clean, so the next purge will rewrite the" + " whole file: {}", database, e.toString());
   }
 
   /** Call this after the connections are closed. */

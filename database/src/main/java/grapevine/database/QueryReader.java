@@ -98,7 +98,7 @@ public final class QueryReader implements CommittedStates {
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
-    throw new IllegalStateException("the tables are not those of any view");
+    throw new IllegalStateException("the tables do not match any published read view");
   }
 
   /** Releases the committed state. Call this soon, because the write-ahead log grows until then. */

@@ -31,7 +31,7 @@ public record RowAgesFile(Path directory, MemberId owner) {
     }
     ByteBuffer stored = ByteBuffer.wrap(bytes);
     if (bytes.length < 2 * Long.BYTES || stored.getLong() != checksum(bytes)) {
-      LOG.warn("{} in {} is damaged or foreign: retention reads all rows again", NAME, directory);
+      LOG.warn("{} in {} is damaged or belongs to a different member: the retention job will" + " scan all rows again", NAME, directory);
       return RowFinder.Ages.NONE;
     }
     long sequence = stored.getLong();
@@ -50,7 +50,7 @@ public record RowAgesFile(Path directory, MemberId owner) {
       DurableFiles.write(
           directory.resolve(NAME), stored.putLong(0, checksum(stored.array())).array());
     } catch (IOException e) {
-      LOG.warn("after a restart, retention reads more rows again: {}", e.toString());
+      LOG.warn("cannot save the row ages, so the retention job will scan more rows after a restart: {}", e.toString());
     }
   }
 

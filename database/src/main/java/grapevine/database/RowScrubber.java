@@ -109,7 +109,7 @@ public final class RowScrubber implements AutoCloseable {
     try {
       listsDone = new OpenWorkTable(connection).verify(listsDone, rowsMax);
     } catch (DamagedRecordException e) {
-      LOG.error("{}; the lists of open work are made again. Check the disk", e.finding());
+      LOG.error("{}; the lists of open work will be rebuilt. Check the disk", e.finding());
       listsDone = Optional.empty();
       onDamagedLists.run();
     }
@@ -206,7 +206,7 @@ public final class RowScrubber implements AutoCloseable {
       row.verified();
       return Optional.empty();
     } catch (DamagedRecordException e) {
-      return Optional.of("row " + e.key() + " is not what was written");
+      return Optional.of("row " + e.key() + " is damaged");
     }
   }
 

@@ -35,7 +35,7 @@ public final class SalvagedDatabase implements AutoCloseable {
     this.timestamps = log.newest().orElseThrow();
     long known = Math.max(timestamps.value().get(owner), timestamps.released());
     if (!log.isOwnCertain() || lastOwn() < known) {
-      throw new BeyondRepairException("rows of the log that may hold own records cannot be read");
+      throw new BeyondRepairException("some log rows cannot be read, and they may hold this member's own records");
     }
   }
 
@@ -120,7 +120,7 @@ public final class SalvagedDatabase implements AutoCloseable {
       TreeMap<Long, LogRecord> own = salvage.records().getOrDefault(salvage.owner, new TreeMap<>());
       List<LogRecord> above = List.copyOf(own.tailMap(last, false).values());
       if (salvage.hiddenOwn() > last || above.size() != Math.max(0, salvage.lastOwn() - last)) {
-        throw new BeyondRepairException("own records above " + n + " cannot all be read");
+        throw new BeyondRepairException("this member's own records above " + n + " cannot all be read");
       }
       return above;
     }
@@ -140,7 +140,7 @@ public final class SalvagedDatabase implements AutoCloseable {
     } catch (DamagedRecordException | StorageFailedException e) {
       // The same as a missing identity.
     }
-    throw new BeyondRepairException("its identity cannot be read");
+    throw new BeyondRepairException("the member identity cannot be read");
   }
 
   private static List<Member> members(SqliteConnection connection) {

@@ -96,21 +96,21 @@ record Schema(List<SchemaStep> steps) {
   void requireKnown(SqliteConnection connection, String name) {
     if (connection.number("PRAGMA application_id") != APPLICATION_ID) {
       throw new DatabaseRefusedException(
-          name + " is not Grapevine's: name another file or data directory");
+          name + " is not a Grapevine database: specify a different file or data directory");
     }
     long version = version(connection);
     String found = name + " has schema version " + version;
     if (version > newest()) {
       throw new DatabaseRefusedException(
           found
-              + " and this program knows versions up to "
+              + ", but this program supports only versions up to "
               + newest()
               + ": use the newer program that wrote it");
     }
     if (version < FIRST_RELEASED) {
       throw new DatabaseRefusedException(
           found
-              + ", which was never released: begin with an empty data directory, or another file");
+              + ", which was never released: use an empty data directory or a different file");
     }
   }
 
@@ -151,7 +151,7 @@ record Schema(List<SchemaStep> steps) {
       throw new DatabaseRefusedException(
           "the cluster has agreed on feature level "
               + level
-              + " and this program knows "
+              + ", but this program supports only level "
               + FeatureLevel.KNOWN
               + ": start a newer release on this directory");
     }

@@ -88,7 +88,7 @@ public final class SnapshotInstall {
     Path database = directory.resolve(DatabaseFile.NAME);
     if (Files.exists(database)) {
       throw new DatabaseRefusedException(
-          database + " exists: choose another data directory, nothing is overwritten");
+          database + " exists: choose a different data directory; nothing was overwritten");
     }
     install(directory, me, snapshot, joining -> begin(joining, me));
   }
@@ -98,9 +98,9 @@ public final class SnapshotInstall {
     boolean isJoining =
         theirs.members().stream()
             .anyMatch(member -> member.id().equals(me) && member.state() == Member.State.JOINING);
-    require(isJoining, "it does not know " + me + " as a member that joins");
+    require(isJoining, "it does not list " + me + " as a joining member");
     if (logged(theirs).get(me) > 0) {
-      throw SnapshotRefusedException.wrongDisk(me + " has made records before");
+      throw SnapshotRefusedException.wrongDisk(me + " has already created records");
     }
     Timestamps peers = theirs.replica();
     database.save(
@@ -206,7 +206,7 @@ public final class SnapshotInstall {
         theirLog.covers(salvage.timestamps().floor()),
         "it lacks records that this disk has discarded, because all members had them");
     require(
-        theirLog.get(me) >= salvage.hiddenOwn(), "it lacks own records that cannot be read here");
+        theirLog.get(me) >= salvage.hiddenOwn(), "it lacks records that this member created and can no longer read");
     boolean isPurged = isPurged(database);
     List<LogRecord> log = new ArrayList<>(theirs.log());
     VectorTimestamp united = theirLog;
@@ -251,12 +251,12 @@ public final class SnapshotInstall {
       boolean isMine = member.id().equals(me);
       if (isMine && !member.isIn()) {
         throw SnapshotRefusedException.wrongDisk(
-            "the others have agreed to go on without " + me + ": join as another incarnation");
+            "the other members have removed " + me + ": join as a new incarnation");
       }
       boolean isNamesake = !isMine && member.id().name().equals(me.name());
       if (isNamesake && member.state() != Member.State.RETIRED) {
         throw SnapshotRefusedException.wrongDisk(
-            "a peer knows this name as " + member.id() + ", and this disk says " + me);
+            "a peer knows this name as " + member.id() + ", but this disk belongs to " + me);
       }
     }
     if (theirLog.get(me) > salvage.lastOwn()) {
@@ -265,7 +265,7 @@ public final class SnapshotInstall {
               + theirLog.get(me)
               + " records of "
               + me
-              + ", and this disk only "
+              + ", but this disk holds only "
               + salvage.lastOwn());
     }
   }

@@ -276,7 +276,7 @@ final class SqliteConnection implements AutoCloseable {
   void gather() {
     if (!emptyWriteAheadLog()) {
       throw new StorageFailedException(
-          "somebody else reads or writes the database: end that, and try again", null);
+          "another connection is using the database: close it and try again", null);
     }
   }
 
@@ -439,7 +439,7 @@ final class SqliteConnection implements AutoCloseable {
   /** Throws while the disk is said to be full. Any thread. */
   void requireRoom() {
     if (isPretendedFull) {
-      throw new DiskFullException("the disk is said to be full", null);
+      throw new DiskFullException("the disk is full (simulated)", null);
     }
   }
 
@@ -492,7 +492,7 @@ final class SqliteConnection implements AutoCloseable {
   private RuntimeException failed(String what, SQLException cause) {
     if (isWriter && isNoRoom(cause)) {
       return new DiskFullException(
-          "no room on the disk at " + what + ": " + cause.getMessage(), cause);
+          "no disk space left at " + what + ": " + cause.getMessage(), cause);
     }
     StorageFailedException e =
         new StorageFailedException("SQLite failed at " + what + ": " + cause.getMessage(), cause);

@@ -16,7 +16,7 @@ public final class StorageFailedException extends RuntimeException {
   /** For every call after the first failure. */
   static StorageFailedException after(StorageFailedException first) {
     return new StorageFailedException(
-        "the disk failed before; restart this replica manager", first);
+        "an earlier disk operation failed; restart this replica manager", first);
   }
 
   /** Whether the disk works, but its content is not a valid database any more. */

@@ -77,7 +77,7 @@ final class StoredOperation {
   /** Returns a buffer that stands behind the checksum. */
   private static ByteBuffer verified(byte[] bytes, Object asked) {
     if (bytes == null || bytes.length < FIXED_BYTES) {
-      throw new DamagedRecordException(TABLE, asked.toString(), "it is cut short");
+      throw new DamagedRecordException(TABLE, asked.toString(), "it is truncated");
     }
     ByteBuffer stored = ByteBuffer.wrap(bytes);
     if (stored.getInt() != checksum(bytes)) {

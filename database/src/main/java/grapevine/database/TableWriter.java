@@ -117,7 +117,7 @@ final class TableWriter {
       throw (RuntimeException) e.getCause();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StorageFailedException("interrupted while the tables were written", e);
+      throw new StorageFailedException("interrupted while the tables were being written", e);
     }
   }
 

@@ -145,6 +145,6 @@ class ClusterRestoreTest {
     Path old = directory.resolve("old");
     assertThatThrownBy(() -> cluster.plant(old, new MemberId("rm1", 101)))
         .isInstanceOf(DatabaseRefusedException.class)
-        .hasMessageContaining("nothing is overwritten");
+        .hasMessageContaining("nothing was overwritten");
   }
 }

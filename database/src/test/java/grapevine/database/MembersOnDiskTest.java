@@ -90,7 +90,7 @@ class MembersOnDiskTest {
       Path snapshot = snapshot(2, members);
       assertThatThrownBy(() -> SnapshotInstall.join(data, NEW, snapshot))
           .isInstanceOf(SnapshotRefusedException.class)
-          .hasMessageContaining("joins");
+          .hasMessageContaining("joining member");
       assertThat(data.resolve("replica.db")).doesNotExist();
     }
     Path used = snapshot(2, joining(OTHER, Member.State.JOINING));
@@ -102,7 +102,7 @@ class MembersOnDiskTest {
     Path another = snapshot(2, joining(NEW, Member.State.JOINING));
     assertThatThrownBy(() -> SnapshotInstall.join(data, NEW, another))
         .isInstanceOf(DatabaseRefusedException.class)
-        .hasMessageContaining("nothing is overwritten");
+        .hasMessageContaining("nothing was overwritten");
   }
 
   @Test

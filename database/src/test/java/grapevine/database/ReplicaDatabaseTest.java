@@ -185,7 +185,7 @@ class ReplicaDatabaseTest {
     Samples.change(directory, "PRAGMA application_id = 7");
     assertThatThrownBy(() -> Samples.open(directory))
         .isInstanceOf(DatabaseRefusedException.class)
-        .hasMessageContaining("not Grapevine's");
+        .hasMessageContaining("not a Grapevine database");
     Path other = Files.createDirectory(directory.resolve("other"));
     Files.writeString(
         other.resolve("replica.db"), "no database, but long enough to be looked at".repeat(100));
@@ -215,7 +215,7 @@ class ReplicaDatabaseTest {
       assertThatThrownBy(database::commit).isInstanceOf(StorageFailedException.class);
       assertThatThrownBy(database::commit)
           .isInstanceOf(StorageFailedException.class)
-          .hasMessageContaining("failed before");
+          .hasMessageContaining("an earlier disk operation failed");
       assertThatThrownBy(() -> database.append(record)).isInstanceOf(StorageFailedException.class);
     }
     Samples.change(directory, "ALTER TABLE gone RENAME TO log");

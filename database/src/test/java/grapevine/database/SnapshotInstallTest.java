@@ -68,7 +68,7 @@ class SnapshotInstallTest {
       Path tooOld = snapshotOfPeer(1, 4);
       assertThatThrownBy(() -> SnapshotInstall.install(salvage, tooOld))
           .isInstanceOf(SnapshotRefusedException.class)
-          .hasMessageContaining("own records");
+          .hasMessageContaining("lacks records that this member created");
       SnapshotInstall.install(salvage, snapshotOfPeer(2, 4));
     }
     try (ReplicaDatabase database = Samples.open(data())) {

@@ -156,7 +156,7 @@ final class GossipExchange {
     if (gossip.receiver().equals(me) && senderOf(gossip) != null) {
       sends.add(
           new Effect.Fenced(
-              gossip.sender() + " reports that the other members go on without " + me));
+              gossip.sender() + " reports that the other members have removed " + me));
     }
   }
 

@@ -22,7 +22,7 @@ public record MemberId(String name, long incarnation) implements Comparable<Memb
     Objects.requireNonNull(name, "name");
     if (name.isEmpty() || name.length() > NAME_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a member's name has 1 to " + NAME_LENGTH_MAX + " characters");
+          "a member's name must have 1 to " + NAME_LENGTH_MAX + " characters");
     }
   }
 

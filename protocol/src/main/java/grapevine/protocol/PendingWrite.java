@@ -16,7 +16,7 @@ public record PendingWrite(CallId callId, List<Dot> dots) {
     dots = List.copyOf(dots);
     if (dots.isEmpty() || dots.size() > DOTS_MAX) {
       throw new IllegalArgumentException(
-          "a pending write has 1 to " + DOTS_MAX + " dots, not " + dots.size());
+          "a pending write must have 1 to " + DOTS_MAX + " dots, not " + dots.size());
     }
   }
 

@@ -325,7 +325,7 @@ public final class ReplicaManager {
     } while (membersChanged() || serveHeld());
     forced.settle(sends);
     if (!members.mine().isIn()) {
-      sends.add(new Effect.Fenced("the other members go on without " + me));
+      sends.add(new Effect.Fenced("the other members have removed " + me));
     }
     exchange.send(tick, sends);
     save();

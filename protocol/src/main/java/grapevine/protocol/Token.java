@@ -19,7 +19,7 @@ public record Token(VectorTimestamp vector, List<PendingWrite> pending, long lam
   public Token {
     pending = List.copyOf(pending);
     if (pending.size() > PENDING_MAX) {
-      throw new IllegalArgumentException("a token has at most " + PENDING_MAX + " pending writes");
+      throw new IllegalArgumentException("a token can have at most " + PENDING_MAX + " pending writes");
     }
   }
 

@@ -43,7 +43,7 @@ public final class VectorTimestamp {
     for (int i = 0; i < members.length; i++) {
       if (counts[i] < 1 || (i > 0 && members[i - 1].compareTo(members[i]) >= 0)) {
         throw new IllegalArgumentException(
-            "members must ascend and counts be positive, not " + members[i] + "=" + counts[i]);
+            "members must be in ascending order and counts must be positive, not " + members[i] + "=" + counts[i]);
       }
     }
     return new VectorTimestamp(members, counts, requireCount(forced));

@@ -34,12 +34,12 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "providers",
-    description = "Asks the external APIs about a postcode and the restaurants round it.",
+    description = "Asks the external APIs about a postcode and the restaurants near it.",
     sortOptions = false,
     footerHeading = "%nExample:%n",
     footer = "  grapevine replica providers DH13LE --providers live --contact you@example.org",
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"1:one of them did not answer, or not usably", "2:wrong arguments"})
+    exitCodeList = {"1:an API did not answer, or its answer was unusable", "2:wrong arguments"})
 final class ProvidersMain extends ServerCommand {
 
   @Parameters(paramLabel = "POSTCODE", description = "as DH13LE")
@@ -48,7 +48,7 @@ final class ProvidersMain extends ServerCommand {
   @Mixin private ProviderOptions options;
 
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
-  @Option(names = "--help", usageHelp = true, description = "this text")
+  @Option(names = "--help", usageHelp = true, description = "show this help")
   private boolean isHelpWanted;
 
   private final Function<ProviderSettings, Providers> factory;

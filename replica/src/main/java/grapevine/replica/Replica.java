@@ -315,7 +315,7 @@ public final class Replica implements AutoCloseable {
   private ReplicaFailure left() {
     return new ReplicaFailure(
         ExitCode.STOPPED,
-        configuration.name() + " has left the cluster; started again it would join as a new member",
+        configuration.name() + " has left the cluster; if you start it again, it joins as a new member",
         null);
   }
 
@@ -336,7 +336,7 @@ public final class Replica implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
-      LOG.warn("while stopping: {}", e.toString());
+      LOG.warn("error while stopping: {}", e.toString());
     }
   }
 }

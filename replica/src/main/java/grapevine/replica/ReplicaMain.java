@@ -43,16 +43,16 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "1:cannot listen or read the key, or a defect",
+      "1:cannot listen on the port or read the key, or an internal error",
       "2:wrong arguments",
       "3:the disk is not the one that the peers know under this name",
       "4:storage failed: a sync did not succeed",
-      "5:the database is damaged, another replica manager's, or newer",
-      "6:the database is damaged, and a peer's snapshot cannot mend it",
-      "7:records are missing that the peers have discarded: start again",
-      "8:the others go on without it: start again, and it comes back as a new member",
-      "9:it could not join: refused, or nobody let it in in time; start again to go on",
-      "10:its log of forced updates is damaged: have it retired, then start it again",
+      "5:the database is damaged, belongs to another replica manager, or is too new",
+      "6:the database is damaged, and a peer's snapshot cannot repair it",
+      "7:this disk lacks records that the peers have discarded: restart it",
+      "8:the other members have removed it: restart it to rejoin as a new member",
+      "9:the request to join was refused or timed out: restart it to continue",
+      "10:its log of forced updates is damaged: retire it, then restart it",
       "0:it was asked to leave, and has left",
       "137:killed on purpose (--chaos)",
       "143:stopped by SIGTERM, cleanly"
@@ -68,21 +68,21 @@ public final class ReplicaMain extends ServerCommand {
       names = "--name",
       required = true,
       paramLabel = "NAME",
-      description = "its name in the cluster, as rm1")
+      description = "the name of this replica manager, such as rm1")
   private String name;
 
   @Option(
       names = "--listen",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "where it listens")
+      description = "the address to listen on")
   private String listen;
 
   @Option(
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "its directory; no other may use it")
+      description = "the data directory; only this replica manager may use it")
   private Path data;
 
   @Option(
@@ -90,8 +90,7 @@ public final class ReplicaMain extends ServerCommand {
       split = ",",
       paramLabel = "NAME=HOST:PORT",
       description =
-          "the other founders of the cluster, comma-separated; none when it is alone. Members that"
-              + " come later are known by themselves; one named here is dialled here")
+          "the other founding members, comma-separated; omit it for a single member. " + "Later members are found automatically; an address given here overrides the " + "advertised one")
   private List<String> peers = List.of();
 
   @Option(
@@ -99,22 +98,20 @@ public final class ReplicaMain extends ServerCommand {
       split = ",",
       paramLabel = "URL",
       description =
-          "members of a running cluster, any of which lets it in, as http://10.0.0.1:7100; for an"
-              + " empty directory, ignored afterwards")
+          "members of a running cluster to join through, such as http://10.0.0.1:7100; " + "ignored once the data directory has a database")
   private List<String> join = List.of();
 
   @Option(
       names = "--advertise",
       paramLabel = "HOST:PORT",
-      description = "where the others reach it (default: where it listens)")
+      description = "the address at which other members reach this one (default: the --listen address)")
   private String advertise;
 
   @Option(
       names = "--fan-out",
       paramLabel = "N",
       description =
-          "to how many replica managers front ends send each call: N-1 may be lost for good at"
-              + " once (default: ${DEFAULT-VALUE})")
+          "how many replica managers receive each call from a front end; N-1 can be " + "lost permanently at the same time (default: ${DEFAULT-VALUE})")
   private int fanOut = ReplicaConfiguration.Membership.FAN_OUT;
 
   @Option(
@@ -128,27 +125,27 @@ public final class ReplicaMain extends ServerCommand {
       names = "--simulate-status",
       paramLabel = "P",
       description =
-          "teaching aid: in each second say OVERLOADED or OFFLINE with this probability (0 to 1)")
+          "teaching aid: each second, report OVERLOADED or OFFLINE with this probability (0 to 1)")
   private double simulateStatus;
 
   @Option(
       names = "--disk-reserve",
       paramLabel = "MIB",
       description =
-          "with less room than this on the disk updates are refused, 0 for none (default: ${DEFAULT-VALUE})")
+          "refuse updates when less disk space than this is free; 0 for no reserve " + "(default: ${DEFAULT-VALUE})")
   private int diskReserve = ReplicaConfiguration.DISK_RESERVE_MEBIBYTES;
 
   @Option(
       names = "--scrub-rows",
       paramLabel = "N",
       description =
-          "so many rows of the database a second are read again to verify them, 0 for none (default: ${DEFAULT-VALUE})")
+          "how many database rows to check for damage per second; 0 for none (default: " + "${DEFAULT-VALUE})")
   private int scrubRows = ReplicaConfiguration.SCRUB_ROWS_PER_SECOND;
 
   @Option(
       names = "--no-expiry",
       description =
-          "orders that no restaurant answers stay PLACED; give it to all replica managers or none")
+          "orders that no restaurant answers stay PLACED; set it on all replica managers or on none")
   private boolean isNotExpiring;
 
   @Option(
@@ -163,7 +160,7 @@ public final class ReplicaMain extends ServerCommand {
       hidden = true,
       paramLabel = "N",
       description =
-          "keeps the cluster at this feature level, so that an older release can come back")
+          "keeps the cluster at this feature level, so that you can roll back to an older release")
   private int levelMax = FeatureLevel.KNOWN;
 
   @Option(
@@ -189,7 +186,7 @@ public final class ReplicaMain extends ServerCommand {
   private String stripeUrl;
 
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
-  @Option(names = "--help", usageHelp = true, description = "this text")
+  @Option(names = "--help", usageHelp = true, description = "show this help")
   private boolean isHelpWanted;
 
   public static void main(String[] arguments) {
@@ -221,19 +218,19 @@ public final class ReplicaMain extends ServerCommand {
     TreeMap<String, HostPort> targets = peerTargets();
     HostPort address = address("--listen", listen);
     if (!(simulateStatus >= 0 && simulateStatus <= 1)) {
-      throw wrong("--simulate-status is a probability from 0 to 1");
+      throw wrong("--simulate-status must be a probability from 0 to 1");
     }
     if (diskReserve < 0) {
-      throw wrong("--disk-reserve is a number of MiB, 0 for none");
+      throw wrong("--disk-reserve must be a number of MiB, 0 for none");
     }
     if (levelMax < FeatureLevel.FIRST || levelMax > FeatureLevel.KNOWN) {
-      throw wrong("--level-max is a number from 1 to " + FeatureLevel.KNOWN);
+      throw wrong("--level-max must be a number from 1 to " + FeatureLevel.KNOWN);
     }
     if (scrubRows < 0) {
-      throw wrong("--scrub-rows is a number of rows a second, 0 for none");
+      throw wrong("--scrub-rows must be a number of rows per second, 0 for none");
     }
     if (fanOut < 1 || fanOut > FAN_OUT_MAX) {
-      throw wrong("--fan-out is a number from 1 to " + FAN_OUT_MAX);
+      throw wrong("--fan-out must be a number from 1 to " + FAN_OUT_MAX);
     }
     ReplicaConfiguration.Membership membership = membership();
     ProviderSettings settings = checked(providers::settings);
@@ -295,7 +292,7 @@ public final class ReplicaMain extends ServerCommand {
 
   private boolean showsDemo() {
     if (!catalogue.equals("demo") && !catalogue.equals("none")) {
-      throw wrong("--catalogue is demo or none, not '" + catalogue + "'");
+      throw wrong("--catalogue must be demo or none, not '" + catalogue + "'");
     }
     return catalogue.equals("demo");
   }
@@ -313,7 +310,7 @@ public final class ReplicaMain extends ServerCommand {
     Optional<HostPort> advertised =
         Optional.ofNullable(advertise).map(text -> address("--advertise", text));
     if (advertised.filter(PeerAddresses::isWildcard).isPresent()) {
-      throw wrong("--advertise is an address that others can reach, not " + advertise);
+      throw wrong("--advertise must be an address that other members can reach, not " + advertise);
     }
     return new ReplicaConfiguration.Membership(advertised, members, fanOut);
   }
@@ -373,7 +370,7 @@ public final class ReplicaMain extends ServerCommand {
 
   private TreeMap<String, HostPort> peerTargets() {
     if (!ReplicaConfiguration.NAME.matcher(name).matches()) {
-      throw wrong("--name has 1 to 32 letters, digits, '-' and '_'");
+      throw wrong("--name must have 1 to 32 letters, digits, '-' and '_'");
     }
     TreeMap<String, HostPort> targets = new TreeMap<>();
     for (String peer : peers) {
@@ -383,7 +380,7 @@ public final class ReplicaMain extends ServerCommand {
       }
       if (parts[0].equals(name) || targets.put(parts[0], address("--peers", parts[1])) != null) {
         throw wrong(
-            "--peers names '" + parts[0] + "', which is this replica manager or named twice");
+            "--peers names '" + parts[0] + "', which is this replica manager or is listed twice");
       }
     }
     return targets;

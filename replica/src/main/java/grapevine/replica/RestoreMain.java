@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grapevine restore}: makes the data directories of a new cluster out of a backup. */
 @Command(
     name = "restore",
-    description = "Makes the data directories of a new cluster out of a backup.",
+    description = "Creates the data directories of a new cluster from a backup.",
     sortOptions = false,
     footerHeading = "%nExample:%n",
     footer = {
@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "1:cannot read or write a file",
       "2:wrong arguments",
-      "5:the backup is damaged or no backup, or the directory is not empty"
+      "5:the file is damaged or is not a backup, or the directory is not empty"
     })
 final class RestoreMain extends ServerCommand {
   private static final int REPLICAS_MAX = 99;
@@ -64,36 +64,36 @@ final class RestoreMain extends ServerCommand {
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "the new cluster's directory, empty or missing; each gets DIR/NAME")
+      description = "the new cluster's directory, empty or missing; each replica manager gets DIR/NAME")
   private Path data;
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "how many replica managers it will have, rm1 to rmN (default 3)")
+      description = "how many replica managers the new cluster has, rm1 to rmN (default 3)")
   private Integer replicas;
 
   @Option(
       names = "--name",
       split = ",",
       paramLabel = "NAME",
-      description = "only these: on each machine its own, all from the same backup")
+      description = "restore only these replica managers; use the same backup on every machine")
   private List<String> names;
 
   @Option(
       names = "--cluster-key",
       paramLabel = "FILE",
-      description = "copied into DIR: with the old key the old tokens and guests stay valid")
+      description = "the old cluster key, which is copied into DIR so that old tokens and guest " + "ids stay valid")
   private Path clusterKey;
 
   @Option(
       names = "--erasures",
       paramLabel = "FILE",
-      description = "a further list of erasures to do again; can be given several times")
+      description = "an additional list of erasures to repeat; can be given several times")
   private List<Path> erasureLists = new ArrayList<>();
 
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
-  @Option(names = "--help", usageHelp = true, description = "this text")
+  @Option(names = "--help", usageHelp = true, description = "show this help")
   private boolean isHelpWanted;
 
   @Override
@@ -116,7 +116,7 @@ final class RestoreMain extends ServerCommand {
       return failed(
           ExitCode.FAILED,
           DiskFullCheck.isMissingFor(e)
-              ? "there is no room for " + data + ": free some, empty it, and restore again"
+              ? "there is not enough disk space for " + data + ": free some space, empty that directory, and restore again"
               : "cannot read or write: " + e.getMessage());
     }
   }
@@ -161,9 +161,9 @@ final class RestoreMain extends ServerCommand {
     if (cluster.executed() > 0) {
       say(
           cluster.executed()
-              + " records that were logged and not executed yet are executed now; "
+              + " logged records had not been executed and were executed now; "
               + cluster.incomplete()
-              + " of them depend on what the backup does not hold");
+              + " of them depend on records that the backup lacks");
     }
     reportErasures(cluster, erasures);
     if (photos.restored() > 0) {
@@ -173,14 +173,14 @@ final class RestoreMain extends ServerCommand {
       say(
           "Photos that the backup lacks: "
               + photos.lacking()
-              + ". It is damaged, or an older program made it.");
+              + ". The backup is damaged, or an older release made it.");
       say(
           "Copy the folder photos of an old replica manager into "
               + data.resolve(members.get(0))
               + ", or let the owners upload them again.");
     }
     if (!Files.exists(data.resolve(KEY_FILE))) {
-      say("There is no cluster key in it: tokens and guests of the old cluster will be refused.");
+      say("The new directory has no cluster key: tokens and guests of the old cluster " + "will be refused.");
       say(
           "Copy the old "
               + KEY_FILE
@@ -201,9 +201,9 @@ final class RestoreMain extends ServerCommand {
     erasures.warnings().forEach(warning -> say("WARNING: " + warning));
     ClusterRestore.RepeatedErasures repeated = cluster.repeated();
     if (repeated.erasures() > 0) {
-      say("Erasures done again: " + repeated.erasures() + "; orders erased: " + repeated.orders());
+      say("Erasures repeated: " + repeated.erasures() + "; orders erased: " + repeated.orders());
     } else if (!erasures.used().isEmpty()) {
-      say("The backup has all listed erasures already.");
+      say("The backup already includes all listed erasures.");
     }
     if (erasures.used().isEmpty()) {
       say(
@@ -221,7 +221,7 @@ final class RestoreMain extends ServerCommand {
             + HexFormat.of().toHexDigits(cluster.digest())
             + (names == null
                 ? ""
-                : ". Start only if each machine prints the same; else give all the same backup and lists."));
+                : ". Start the cluster only if every machine prints this same state. Otherwise," + " restore all of them from the same backup and erasure lists."));
   }
 
   private String startOf(String member) {
@@ -285,7 +285,7 @@ final class RestoreMain extends ServerCommand {
           files.anyMatch(
               file -> !file.getFileName().toString().matches(KEY_FILE + "|restoring.db.*"));
       if (isUsed) {
-        throw wrong(data + " is not empty: choose another --data, nothing is overwritten");
+        throw wrong(data + " is not empty: choose a different --data; nothing was overwritten");
       }
     }
   }
@@ -297,14 +297,14 @@ final class RestoreMain extends ServerCommand {
     if (names != null) {
       for (String name : names) {
         if (!ReplicaConfiguration.NAME.matcher(name).matches()) {
-          throw wrong("--name has 1 to 32 letters, digits, '-' and '_', not '" + name + "'");
+          throw wrong("--name must have 1 to 32 letters, digits, '-' and '_', not '" + name + "'");
         }
       }
       return new ArrayList<>(new LinkedHashSet<>(names));
     }
     int count = replicas == null ? 3 : replicas;
     if (count < 1 || count > REPLICAS_MAX) {
-      throw wrong("--replicas is a number from 1 to " + REPLICAS_MAX);
+      throw wrong("--replicas must be a number from 1 to " + REPLICAS_MAX);
     }
     return Stream.iterate(1, n -> n + 1).limit(count).map(n -> "rm" + n).toList();
   }

@@ -40,11 +40,11 @@ class EncryptedLinksTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       LinkMessage ofRm2 =
           new LinkMessage.Consensus(new MemberId("rm2", 2), new MemberId("rm1", 1), Payload.EMPTY);
-      assertThat(answerTo(cluster, FE, ofRm2)).contains("sent what it may not send");
-      assertThat(answerTo(cluster, RM3, ofRm2)).contains("sent what it may not send");
+      assertThat(answerTo(cluster, FE, ofRm2)).contains("not permitted to send");
+      assertThat(answerTo(cluster, RM3, ofRm2)).contains("not permitted to send");
       LinkMessage call =
           new LinkMessage.Call(TestFrontEnd.placing(1, new CallId(1, 1), Token.EMPTY));
-      assertThat(answerTo(cluster, RM3, call)).contains("sent what it may not send");
+      assertThat(answerTo(cluster, RM3, call)).contains("not permitted to send");
     }
   }
 

@@ -86,7 +86,7 @@ class InvitationsTest {
       Duration hour = Duration.ofHours(1);
       ClusterKey other = ClusterKey.of("the key of another cluster");
       assertThatThrownBy(() -> CertificateClient.first(rm1, Invitation.code(other, FE3, hour, now)))
-          .hasMessageContaining("does not belong to the cluster of this invitation");
+          .hasMessageContaining("does not belong to the cluster that issued this invitation");
       String old = Invitation.code(TestCluster.KEY, FE3, hour, now - hour.toMillis() - 1);
       assertThatThrownBy(() -> CertificateClient.first(rm1, old))
           .hasMessageContaining("no longer valid");
@@ -114,7 +114,7 @@ class InvitationsTest {
     try (TestCluster cluster =
         new TestCluster(directory).withLevel("rm1", ClusterTls.INVITATION_LEVEL - 1).start("rm1")) {
       assertThatThrownBy(() -> invited(cluster.address("rm1"), FE3))
-          .hasMessageContaining("restart them with this one");
+          .hasMessageContaining("upgrade them first");
     }
   }
 

@@ -159,9 +159,9 @@ class RestoreMainTest {
             given + " (1, ",
             beside + " (1, ",
             ofMember + " (2, ",
-            "WARNING: " + foreign + " is of cluster ffff0000",
+            "WARNING: " + foreign + " belongs to cluster ffff0000",
             "WARNING: " + empty + " is empty",
-            "Erasures done again: 3; orders erased: 3")
+            "Erasures repeated: 3; orders erased: 3")
         .doesNotContain("No list");
   }
 
@@ -185,7 +185,7 @@ class RestoreMainTest {
     assertThat(directory.resolve("new")).doesNotExist();
     assertThat(restore()).isZero();
     assertThat(said.toString())
-        .contains("WARNING: " + list + " is cut off", "Erasures done again: 1;");
+        .contains("WARNING: " + list + " is cut off", "Erasures repeated: 1;");
   }
 
   @Test
@@ -195,7 +195,7 @@ class RestoreMainTest {
     writeList(directory.resolve("erasures-1.txt"), CLUSTER, 1);
     writeList(directory.resolve("erasures-2.txt"), "ffff0000", 2);
     assertThat(restore()).isEqualTo(2);
-    assertThat(errors.toString()).contains("ffff0000: give --cluster-key");
+    assertThat(errors.toString()).contains("ffff0000. Pass --cluster-key");
   }
 
   @ParameterizedTest

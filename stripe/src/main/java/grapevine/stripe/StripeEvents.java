@@ -52,7 +52,7 @@ public final class StripeEvents {
    */
   public static StripeEvents read(Path file) {
     List<String> lines = SecretFile.lines(file, FLAG);
-    String advice = ". Save the signing secret of Stripe's webhook there (whsec_...), one a line";
+    String advice = ". Save the signing secret of Stripe's webhook there (whsec_...), one per line";
     if (lines.isEmpty()) {
       throw new IllegalArgumentException(FLAG + ": " + file + " is empty" + advice);
     }

@@ -44,7 +44,7 @@ final class StripeHttpClient extends HttpClient {
   public StripeResponse request(StripeRequest call) throws ApiConnectionException {
     // A call that forgets its options would otherwise pass a stand-in by, and reach Stripe.
     if (!call.url().getHost().equals(baseUrl.getHost())) {
-      throw new IllegalStateException("the call is not for " + baseUrl);
+      throw new IllegalStateException("the request is not addressed to " + baseUrl);
     }
     HttpContent content = call.content();
     RequestBody body =
@@ -59,7 +59,7 @@ final class StripeHttpClient extends HttpClient {
     call.headers().map().forEach((name, values) -> request.header(name, String.join(",", values)));
     try (Response response = http.newCall(request.build()).execute()) {
       if (response.body().source().request(ANSWER_BYTES_MAX)) {
-        throw new IOException("the answer is too long");
+        throw new IOException("the response is too large");
       }
       return new StripeResponse(
           response.code(),

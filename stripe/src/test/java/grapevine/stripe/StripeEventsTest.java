@@ -87,7 +87,7 @@ class StripeEventsTest {
     Files.writeString(file, "sk_test_hidden");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> StripeEvents.read(file))
-        .withMessageContaining("a key of the API")
+        .withMessageContaining("an API key")
         .withMessageNotContaining("hidden");
   }
 }

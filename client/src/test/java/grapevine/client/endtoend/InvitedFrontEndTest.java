@@ -45,7 +45,7 @@ class InvitedFrontEndTest {
 
       ClusterKey key = ClusterKey.read(own);
       assertThatThrownBy(() -> cluster.frontEndWith(key, "fe1"))
-          .hasMessageContaining("only the key of front end fe3, and not that of front end fe1");
+          .hasMessageContaining("only the key of front end fe3, not the key of front end fe1");
       String fe3 = cluster.frontEndWith(key, "fe3");
       await().until(() -> readiness(fe3) == 200);
       assertThat(customer.statusOf(fe3, order)).isEqualTo("PLACED");

@@ -200,7 +200,7 @@ public final class ByteSource {
 
   private void require(int length) throws MalformedMessageException {
     if (remaining() < length) {
-      throw new MalformedMessageException("cut short at byte " + end);
+      throw new MalformedMessageException("the data is truncated at byte " + end);
     }
   }
 }

@@ -37,7 +37,7 @@ public final class WireEnumCodes {
   public static <T> void put(ByteSink sink, T value, List<T> codes) {
     int code = codes.indexOf(value);
     if (code < 0) {
-      throw new IllegalStateException("a value without a code: " + value);
+      throw new IllegalStateException("no wire code is defined for " + value);
     }
     sink.putByte(code);
   }

@@ -75,7 +75,7 @@ public final class WireReader {
     for (int i = 0; i < size; i++) {
       timestampMembers[i] = readMember();
       if (i > 0 && timestampMembers[i - 1].compareTo(timestampMembers[i]) >= 0) {
-        throw new MalformedMessageException("a timestamp whose members do not ascend");
+        throw new MalformedMessageException("the members of a timestamp are not in ascending order");
       }
       counts[i] = readPositive();
     }

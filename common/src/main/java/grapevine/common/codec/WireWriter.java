@@ -171,7 +171,7 @@ public final class WireWriter {
       putHead(FORCED, call.call(), call.deadlineTicks());
       put(forced.update());
     } else {
-      throw new IllegalStateException("a kind of call without an encoding: " + call);
+      throw new IllegalStateException("no encoding is defined for the call " + call);
     }
   }
 
@@ -192,7 +192,7 @@ public final class WireWriter {
       put(forced.valueTimestamp());
       sink.putCount(forced.durability(), Integer.MAX_VALUE);
     } else {
-      throw new IllegalStateException("a kind of reply without an encoding: " + reply);
+      throw new IllegalStateException("no encoding is defined for the reply " + reply);
     }
   }
 

@@ -124,7 +124,7 @@ public final class LinkClient implements AutoCloseable {
       return;
     }
     if (wasOpen) {
-      LOG.info("link {} to {} has closed and is opened again: {}", name, target, ended.reason());
+      LOG.info("link {} to {} was closed, reconnecting: {}", name, target, ended.reason());
     } else if (failures == 1) {
       LOG.info("cannot open link {} to {}, will keep trying: {}", name, target, ended.reason());
     } else {

@@ -54,7 +54,7 @@ public final class LinkCodec {
     for (int count = 0; count < messages.size(); count++) {
       if (!add(frame, count, messages.get(count))) {
         throw new IllegalArgumentException(
-            "a frame has at most " + FRAME_BYTES_MAX + " bytes: use several for these messages");
+            "a frame can have at most " + FRAME_BYTES_MAX + " bytes: split these messages into several frames");
       }
     }
     return frame.toBytes();
@@ -173,7 +173,7 @@ public final class LinkCodec {
       writer.sink().putCount(releases.frontEnds().size(), WireLimits.FRONT_ENDS_MAX);
       releases.frontEnds().forEach(each -> writeRelease(writer, each));
     } else {
-      throw new IllegalStateException("a kind of message without an encoding: " + message);
+      throw new IllegalStateException("no encoding is defined for the message " + message);
     }
   }
 
@@ -192,7 +192,7 @@ public final class LinkCodec {
       case WATCH -> new LinkMessage.Watch(reader.source().readCode(2) == 1);
       case CHANGES -> readChanges(reader);
       case RELEASES -> readReleases(reader);
-      default -> throw new IllegalStateException("a kind of message that is not read: " + kind);
+      default -> throw new IllegalStateException("unsupported message type: " + kind);
     };
   }
 

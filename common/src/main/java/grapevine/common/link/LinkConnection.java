@@ -171,7 +171,7 @@ public final class LinkConnection implements Session.Listener.AutoDemanding {
     if (!dialler.level().admits(levelThere)) {
       end("refused: " + dialler.level().refusal(levelThere));
     } else if (dialler.tls().isRequired() && !session.isSecure()) {
-      end("all links are encrypted by now");
+      end("the cluster now requires encrypted links");
     }
   }
 
@@ -212,7 +212,7 @@ public final class LinkConnection implements Session.Listener.AutoDemanding {
 
   // Waits for nothing: a link may lose what is on its way.
   private void disconnect() {
-    end("its thread was interrupted");
+    end("the link's thread was interrupted");
     Session current = session;
     if (current != null) {
       current.close(StatusCode.SHUTDOWN, null, Callback.NOOP);
@@ -241,7 +241,7 @@ public final class LinkConnection implements Session.Listener.AutoDemanding {
   private final class SendListener implements LinkSender.Listener {
     @Override
     public void overflowed() {
-      end("more than " + LinkClient.OUTBOUND_BYTES_MAX + " bytes wait to be sent");
+      end("more than " + LinkClient.OUTBOUND_BYTES_MAX + " bytes are waiting to be sent");
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class LinkDialler implements AutoCloseable {
     try {
       client.start();
     } catch (Exception e) {
-      throw new IllegalStateException("the WebSocket client does not start", e);
+      throw new IllegalStateException("cannot start the WebSocket client", e);
     }
   }
 
@@ -110,7 +110,7 @@ public final class LinkDialler implements AutoCloseable {
     try {
       client.stop();
     } catch (Exception e) {
-      throw new IllegalStateException("the WebSocket client does not stop", e);
+      throw new IllegalStateException("cannot stop the WebSocket client", e);
     }
   }
 }

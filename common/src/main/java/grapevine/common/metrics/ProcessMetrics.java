@@ -111,10 +111,10 @@ public final class ProcessMetrics implements AutoCloseable {
   }
 
   public void links(LinkCounters links) {
-    String frames = "frames of links";
+    String frames = "frames sent or received on links";
     counted("grapevine.link.frames", frames, links::framesSent, "direction", "sent");
     counted("grapevine.link.frames", frames, links::framesReceived, "direction", "received");
-    String bytes = "bytes of frames of links";
+    String bytes = "bytes sent or received on links";
     counted("grapevine.link.bytes", bytes, links::bytesSent, "direction", "sent");
     counted("grapevine.link.bytes", bytes, links::bytesReceived, "direction", "received");
   }

@@ -45,7 +45,7 @@ public final class PhotoClient {
     try {
       return json.map(bytes -> Json.readOwn(bytes, PhotoList.class)).orElse(PhotoList.EMPTY);
     } catch (InvalidJsonException e) {
-      throw new IOException(member + " sends no list of photos: " + e.getMessage(), e);
+      throw new IOException(member + " did not send a valid photo list: " + e.getMessage(), e);
     }
   }
 
@@ -60,7 +60,7 @@ public final class PhotoClient {
     HttpRequest.Builder put =
         request(member, PhotoBlob.hash(blob)).PUT(HttpRequest.BodyPublishers.ofByteArray(blob));
     if (send(put, PhotoBlob.BYTES_MAX, PHOTO_MAX).isEmpty()) {
-      throw new IOException(member + " takes no photos");
+      throw new IOException(member + " does not accept photos");
     }
   }
 
@@ -80,12 +80,12 @@ public final class PhotoClient {
         case 200 -> Optional.of(response.body());
         case 404 -> Optional.empty();
         default ->
-            throw new IOException(request.uri() + " answers with status " + response.statusCode());
+            throw new IOException(request.uri() + " answered with status " + response.statusCode());
       };
     } catch (ExecutionException e) {
       throw new IOException(request.uri() + ": " + e.getCause(), e);
     } catch (TimeoutException e) {
-      throw new IOException(request.uri() + " has not answered in time", e);
+      throw new IOException(request.uri() + " did not answer in time", e);
     } finally {
       answer.cancel(true);
     }

@@ -142,7 +142,7 @@ public final class ClusterKey {
   private static void warnWhenOthersMayRead(Path file) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
     if (view != null && !OWNER_ONLY.containsAll(view.readAttributes().permissions())) {
-      LOG.warn("the cluster key {} is open to other users: run chmod 600 on it", file);
+      LOG.warn("the cluster key {} is accessible to other users: run chmod 600 on it", file);
     }
   }
 
@@ -165,7 +165,7 @@ public final class ClusterKey {
   public ClusterKey requireFor(String process) {
     if (ofProcess != null && !ofProcess.process().equals(process)) {
       throw new IllegalArgumentException(
-          "the cluster key is only the " + ofProcess + ", and not that of " + process);
+          "the key file holds only the " + ofProcess + ", not the key of " + process);
     }
     return this;
   }
@@ -174,7 +174,7 @@ public final class ClusterKey {
   public ClusterKey requireWhole() {
     if (ofProcess != null) {
       throw new IllegalArgumentException(
-          "it is only the " + ofProcess + ", and here the cluster's own key is needed");
+          "the key file holds only the " + ofProcess + ", but the full cluster key is required");
     }
     return this;
   }

@@ -54,7 +54,7 @@ public record ProcessCredentials(
     try {
       return Json.read(text, ProcessCredentials.class);
     } catch (InvalidJsonException e) {
-      throw new IllegalArgumentException("it is no key of a process: " + e.getMessage(), e);
+      throw new IllegalArgumentException("the file is not a valid process key: " + e.getMessage(), e);
     }
   }
 

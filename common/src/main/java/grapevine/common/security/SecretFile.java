@@ -49,7 +49,7 @@ public final class SecretFile {
       return "a publishable key (pk_...)";
     }
     if (line.matches("[sr]k_\\w+")) {
-      return "a key of the API (sk_... or rk_...)";
+      return "an API key (sk_... or rk_...)";
     }
     if (line.matches("whsec_\\S+")) {
       return "the signing secret of a webhook (whsec_...)";
@@ -67,11 +67,11 @@ public final class SecretFile {
       if (bytes.length <= BYTES_MAX) {
         return bytes;
       }
-      cause = "is too large for a file of secrets";
+      cause = "is too large for a secret file";
     } catch (NoSuchFileException e) {
       cause = "does not exist";
     } catch (AccessDeniedException e) {
-      cause = "may not be read by this user";
+      cause = "is not readable by this user";
     } catch (IOException e) {
       cause = Files.isDirectory(file) ? "is a folder" : "cannot be read: " + e.getMessage();
     }

@@ -70,7 +70,7 @@ public final class TokenSigner {
     int version = source.readByte();
     byte[] cluster = source.readRaw(clusterId.length);
     if (version != VERSION || !Arrays.equals(cluster, clusterId)) {
-      throw new MalformedMessageException("of another version or cluster");
+      throw new MalformedMessageException("the token belongs to a different version or cluster");
     }
     if (source.readLong() <= nowMillis) {
       return new Verdict.Refused(TokenRefusal.EXPIRED);

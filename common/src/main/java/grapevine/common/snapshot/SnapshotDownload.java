@@ -207,7 +207,7 @@ public final class SnapshotDownload {
             && Long.parseLong(matcher.group(1)) == done
             && Long.parseLong(matcher.group(2)) == total;
     if (!continues) {
-      throw new Refused(source + " continues with another snapshot: try again");
+      throw new Refused(source + " resumed the download with a different snapshot: try again");
     }
   }
 
@@ -225,7 +225,7 @@ public final class SnapshotDownload {
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
       if (done + read > total) {
-        throw new Refused(source + " sends more bytes than it announced");
+        throw new Refused(source + " sent more bytes than it announced");
       }
       out.write(buffer, 0, read);
       digest.update(buffer, 0, read);
@@ -245,11 +245,11 @@ public final class SnapshotDownload {
   private IOException refusal(int status, HttpURLConnection connection) throws IOException {
     String answer = "status " + status + detail(connection);
     if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
-      return new Refused(source + " refuses the credential: is this the cluster's key?");
+      return new Refused(source + " rejected the credential: is this the cluster's key?");
     }
     return status == HttpURLConnection.HTTP_UNAVAILABLE
         ? new IOException(answer)
-        : new Refused(source + " answers with " + answer);
+        : new Refused(source + " answered with " + answer);
   }
 
   private static String detail(HttpURLConnection connection) throws IOException {

@@ -75,7 +75,7 @@ public final class ThreadScheduler implements Scheduler {
       for (ScheduledExecutorService executor : others) {
         // A disk that hangs must not make a stop hang.
         if (!executor.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-          LOG.warn("a task of {} has not ended and is left behind", process);
+          LOG.warn("a task of {} did not stop in time and was abandoned", process);
         }
       }
     } catch (InterruptedException e) {

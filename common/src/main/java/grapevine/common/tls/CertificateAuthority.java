@@ -130,12 +130,12 @@ final class CertificateAuthority {
     if (now.isBefore(shown.getNotBefore().toInstant())
         || now.isAfter(shown.getNotAfter().toInstant())) {
       throw new CertificateException(
-          "its certificate is not valid at "
+          "the certificate of the process is not valid at "
               + now
-              + ": compare the clocks of both machines, or invite it again if it has not run for long");
+              + ": compare the clocks of both machines, or invite it again if it has" + " been down for a long time");
     }
     return named(shown)
-        .orElseThrow(() -> new CertificateException("its certificate does not name a process"));
+        .orElseThrow(() -> new CertificateException("the certificate does not name a process"));
   }
 
   static Optional<ProcessIdentity> named(X509Certificate certificate) {

@@ -76,10 +76,10 @@ public final class CertificateClient {
           return Json.read(answer, ProcessCredentials.class).with(pair.privateKeyPkcs8Pem());
         }
         String detail = Json.mapper().readTree(answer).path("detail").asText();
-        throw new Refused(detail.isEmpty() ? "it answers with status " + status : detail);
+        throw new Refused(detail.isEmpty() ? "the replica manager answered with status " + status : detail);
       }
     } catch (InvalidJsonException e) {
-      throw new IOException("it answers what cannot be read: " + e.getMessage(), e);
+      throw new IOException("the replica manager sent an invalid response: " + e.getMessage(), e);
     } finally {
       connection.disconnect();
     }
@@ -98,7 +98,7 @@ public final class CertificateClient {
       if (chain == null
           || chain.length < 2
           || !Invitation.fingerprint(chain[1].getPublicKey()).equals(fingerprint)) {
-        throw new CertificateException("it does not belong to the cluster of this invitation");
+        throw new CertificateException("the server does not belong to the cluster that issued this invitation");
       }
       CertificateAuthority authority = CertificateAuthority.of(chain[1]);
       new ClusterTrustManager(authority, System::currentTimeMillis, address -> null, process -> 0)

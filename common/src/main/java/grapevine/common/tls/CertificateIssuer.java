@@ -60,7 +60,7 @@ public final class CertificateIssuer {
       long invitedAtMillis = CertificateAuthority.invitedAtMillis(shown[0]);
       if (invitedAtMillis == 0) {
         throw new CertificateException(
-            identity + " has the cluster key, and needs nobody for this");
+            identity + " has the cluster key and signs its own certificate");
       }
       return signed(request.publicKey(), identity, invitedAtMillis);
     }

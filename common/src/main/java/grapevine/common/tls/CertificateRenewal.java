@@ -76,7 +76,7 @@ public final class CertificateRenewal {
       }
       LOG.info("the certificate of {} was renewed", tls.me());
     } catch (IOException e) {
-      LOG.warn("{} cannot be written, so after a restart its certificate is the old one", file, e);
+      LOG.warn("cannot write {}, so this process will use its old certificate after a restart", file, e);
     }
   }
 }

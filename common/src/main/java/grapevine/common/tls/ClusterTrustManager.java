@@ -35,7 +35,7 @@ final class ClusterTrustManager extends ServerTrustManager {
 
   ProcessIdentity identify(X509Certificate[] chain) throws CertificateException {
     if (chain == null || chain.length == 0) {
-      throw new CertificateException("it shows no certificate");
+      throw new CertificateException("the other process presented no certificate");
     }
     ProcessIdentity identity = authority.verify(chain[0], nowMillis.getAsLong());
     requireNotRetired(identity, CertificateAuthority.invitedAtMillis(chain[0]));
@@ -49,7 +49,7 @@ final class ClusterTrustManager extends ServerTrustManager {
       throws CertificateException {
     if (invitedAtMillis > 0 && invitedAtMillis <= retiredAtMillis.applyAsLong(identity)) {
       throw new CertificateException(
-          identity + " was retired: if it is to come back, invite it again");
+          identity + " was retired: to bring it back, invite it again");
     }
   }
 
@@ -57,11 +57,11 @@ final class ClusterTrustManager extends ServerTrustManager {
   void requireServer(X509Certificate[] chain, String host, int port) throws CertificateException {
     ProcessIdentity identity = identify(chain);
     if (identity.role() != ProcessIdentity.Role.REPLICA_MANAGER) {
-      throw new CertificateException(identity + " answers in place of a replica manager");
+      throw new CertificateException(identity + " answered instead of a replica manager");
     }
     String name = host == null || port <= 0 ? null : expected.apply(new HostPort(host, port));
     if (name != null && !name.equals(identity.name())) {
-      throw new CertificateException(identity + " answers in place of " + name);
+      throw new CertificateException(identity + " answered instead of " + name);
     }
   }
 

@@ -43,7 +43,7 @@ final class DerivedKeyPairs {
           return new KeyPair(publicKey, privateKey);
         }
       }
-      throw new IllegalStateException("no public key fits the private one");
+      throw new IllegalStateException("no public key matches the private key");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java runtime has the curve P-256", e);
     }

@@ -7,7 +7,7 @@ public final class ForeignCertificateException extends CertificateException {
   private static final long serialVersionUID = 1;
 
   ForeignCertificateException(Throwable cause) {
-    super("it belongs to another cluster: is this the cluster's key?", cause);
+    super("the other process belongs to a different cluster: is this the cluster's key?", cause);
   }
 
   /** Whether this is why a connection has failed. */

@@ -56,7 +56,7 @@ public record Invitation(
     byte[] name = new byte[rest.remaining()];
     rest.get(name);
     if ((role != REPLICA_MANAGER && role != FRONT_END) || minutes < 1) {
-      throw new IllegalArgumentException("this is no complete invitation code");
+      throw new IllegalArgumentException("this is not a complete invitation code");
     }
     return new Invitation(
         new ProcessIdentity(
@@ -98,9 +98,9 @@ public record Invitation(
           return bytes;
         }
       } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException("this is no complete invitation code", e);
+        throw new IllegalArgumentException("this is not a complete invitation code", e);
       }
     }
-    throw new IllegalArgumentException("this is no complete invitation code");
+    throw new IllegalArgumentException("this is not a complete invitation code");
   }
 }

@@ -29,7 +29,7 @@ public record ReplicaConnections(ClusterTls tls) {
   public HttpURLConnection open(URI url) throws IOException {
     URI target = encrypted(url);
     if (!(target.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
-      throw new MalformedURLException("it must begin with http");
+      throw new MalformedURLException("the URL must begin with http");
     }
     connection.setInstanceFollowRedirects(false);
     if (connection instanceof HttpsURLConnection secure) {

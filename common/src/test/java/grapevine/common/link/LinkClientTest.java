@@ -125,7 +125,7 @@ class LinkClientTest {
       isTaken = link.send(List.of(large));
     }
     assertThat(isTaken).isFalse();
-    assertThat(events.next()).asString().startsWith("closed").contains("bytes wait");
+    assertThat(events.next()).asString().startsWith("closed").contains("bytes are waiting");
     farEnd.readOn();
   }
 

@@ -76,7 +76,7 @@ class SnapshotDownloadTest {
       byte[] other = bytes(300_000);
       other[0] ^= 1;
       server.answer(head(206, other, 1_000), Arrays.copyOfRange(other, 1_000, other.length));
-      assertThatThrownBy(() -> fetch(server)).hasMessageContaining("another snapshot");
+      assertThatThrownBy(() -> fetch(server)).hasMessageContaining("a different snapshot");
     }
   }
 

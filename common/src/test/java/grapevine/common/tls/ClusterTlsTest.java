@@ -42,20 +42,20 @@ class ClusterTlsTest {
     ClusterTls impostor = tls(OTHER_KEY, ProcessIdentity.replicaManager("rm1"));
     assertThatThrownBy(() -> connect(fe1, impostor))
         .isInstanceOf(SSLException.class)
-        .hasMessageContaining("another cluster");
+        .hasMessageContaining("a different cluster");
   }
 
   @Test
   void a_front_end_is_not_taken_for_a_replica_manager() {
     assertThatThrownBy(() -> connect(rm1, fe1))
-        .hasMessageContaining("front end fe1 answers in place of a replica manager");
+        .hasMessageContaining("front end fe1 answered instead of a replica manager");
   }
 
   @Test
   void another_replica_manager_is_not_taken_for_the_expected_one() {
     ClusterTls rm3 = tls(KEY, ProcessIdentity.replicaManager("rm3"));
     assertThatThrownBy(() -> connect(rm3, rm1, "rm2"))
-        .hasMessageContaining("replica manager rm1 answers in place of rm2");
+        .hasMessageContaining("replica manager rm1 answered instead of rm2");
   }
 
   @Test

@@ -43,7 +43,7 @@ class InvitationTest {
   void what_is_no_code_is_refused(String typed) {
     assertThatThrownBy(() -> answer(typed))
         .isInstanceOf(CertificateException.class)
-        .hasMessageContaining("no complete invitation code");
+        .hasMessageContaining("not a complete invitation code");
   }
 
   @Test
@@ -60,7 +60,7 @@ class InvitationTest {
   void the_key_of_one_process_invites_nobody() throws Exception {
     ClusterKey part = ClusterKey.of(answer(Invitation.code(KEY, FE3, Duration.ofHours(1), NOW)));
     assertThatThrownBy(() -> Invitation.code(part, FE3, Duration.ofHours(1), NOW))
-        .hasMessageContaining("the cluster's own key is needed");
+        .hasMessageContaining("the full cluster key is required");
   }
 
   /** The time of the invitation stays, so that a retired process cannot renew itself. */

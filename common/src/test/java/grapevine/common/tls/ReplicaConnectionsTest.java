@@ -65,7 +65,7 @@ class ReplicaConnectionsTest {
       URI url = start(server);
 
       assertThatThrownBy(() -> connections.open(url).getResponseCode())
-          .hasMessageContaining("another cluster");
+          .hasMessageContaining("a different cluster");
       assertThat(server.getRequestCount()).isZero();
     }
   }

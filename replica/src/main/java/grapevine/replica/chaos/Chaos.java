@@ -56,7 +56,7 @@ public final class Chaos {
     if (!isAllowed()) {
       throw new IllegalStateException(name + " was not started with --chaos");
     }
-    LOG.warn("{} is ordered chaos: {}", name, newOrder);
+    LOG.warn("{} now injects these faults: {}", name, newOrder);
     order = newOrder;
   }
 

@@ -28,11 +28,11 @@ public record InjectedFaults(
     cut = cut == null ? List.of() : List.copyOf(new TreeSet<>(cut));
     delayMillis = delayMillis == null ? new TreeMap<>() : new TreeMap<>(delayMillis);
     if (cut.size() > PEERS_MAX || delayMillis.size() > PEERS_MAX) {
-      throw new IllegalArgumentException("at most " + PEERS_MAX + " peers");
+      throw new IllegalArgumentException("name at most " + PEERS_MAX + " peers");
     }
     for (Integer millis : delayMillis.values()) {
       if (millis == null || millis < 1 || millis > DELAY_MILLIS_MAX) {
-        throw new IllegalArgumentException("a delay is from 1 to " + DELAY_MILLIS_MAX + " ms");
+        throw new IllegalArgumentException("a delay must be from 1 to " + DELAY_MILLIS_MAX + " ms");
       }
     }
   }

@@ -14,17 +14,17 @@ public record CertificateEndpoint(CertificateIssuer admin, ClusterTls tls) {
   void serve(byte[] body, HttpExchange exchange) {
     X509Certificate[] shown = EndpointPermissions.certificates(exchange.request());
     if (shown == null) {
-      exchange.refuse(403, "ENCRYPTION_REQUIRED", "ask with https, or others read the answer");
+      exchange.refuse(403, "ENCRYPTION_REQUIRED", "use https, so that nobody else can read the response");
     } else if (!admin.canSign()) {
       exchange.refuse(
           409,
           "ASK_ANOTHER",
-          "this replica manager was invited itself: ask one that has the cluster key");
+          "this replica manager joined by invitation and cannot sign certificates: ask " + "one that has the cluster key");
     } else if (tls.level().agreed() < ClusterTls.INVITATION_LEVEL) {
       exchange.refuse(
           409,
           "RELEASE_TOO_OLD",
-          "some processes still run a release that knows no invitations: restart them with this one");
+          "some processes still run a release that does not support invitations: upgrade them first");
     } else {
       try {
         exchange.give(admin.answer(Json.read(body, CertificateIssuer.Request.class), shown));

@@ -65,7 +65,7 @@ public record EndpointPermissions(ClusterKey key, ClusterTls tls) {
       return mayCall(caller.get().role(), path)
           ? Optional.empty()
           : Optional.of(
-              Problem.of(403, "NOT_ALLOWED", "this is not for " + caller.get() + " to do"));
+              Problem.of(403, "NOT_ALLOWED", "this request is not permitted for " + caller.get()));
     }
     String shown = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     boolean isAllowed =

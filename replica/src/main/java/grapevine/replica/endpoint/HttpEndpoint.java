@@ -97,7 +97,7 @@ public record HttpEndpoint(
       refusal.get().write(exchange.response(), exchange.callback());
     } else if (method == null) {
       exchange.refuse(
-          404, "NOT_FOUND", "there is nothing here; see /status, /metrics and /healthz");
+          404, "NOT_FOUND", "unknown path; see /status, /metrics and /healthz");
     } else if (!method.equals(request.getMethod())) {
       exchange.header(HttpHeader.ALLOW, method);
       exchange.refuse(405, "METHOD_NOT_ALLOWED", "use " + method);
@@ -157,7 +157,7 @@ public record HttpEndpoint(
     if (found.isPresent()) {
       exchange.give("application/octet-stream", found.get());
     } else {
-      exchange.refuse(404, "OPERATION_UNKNOWN", "no such operation is executed here");
+      exchange.refuse(404, "OPERATION_UNKNOWN", "this replica manager has not executed that operation");
     }
   }
 
@@ -166,14 +166,14 @@ public record HttpEndpoint(
         .get()
         .ifPresentOrElse(
             text -> exchange.give("text/plain", text),
-            () -> exchange.refuse(503, "NOT_READY", "the list is being read: try again"));
+            () -> exchange.refuse(503, "NOT_READY", "the erasure list is still loading: try again"));
   }
 
   private void link(HttpExchange exchange) {
     Request request = exchange.request();
     if (!connections.hasRoom()) {
       exchange.header(HttpHeader.RETRY_AFTER, 1);
-      exchange.refuse(503, "TOO_MANY_LINKS", "all places for links are taken; try again later");
+      exchange.refuse(503, "TOO_MANY_LINKS", "too many links are open; try again later");
       return;
     }
     int levelThere = FeatureLevel.parse(request.getHeaders().get(FeatureLevel.HEADER));
@@ -200,7 +200,7 @@ public record HttpEndpoint(
             exchange.callback());
     if (!isTaken) {
       exchange.header(HttpHeader.UPGRADE, "websocket");
-      exchange.refuse(426, "UPGRADE_REQUIRED", "a link is a WebSocket");
+      exchange.refuse(426, "UPGRADE_REQUIRED", "a link must be opened as a WebSocket");
     }
   }
 
@@ -221,7 +221,7 @@ public record HttpEndpoint(
     StatusPage page = statusPage.get();
     if (page.starting() || page.status() == ReplicaStatus.OFFLINE) {
       String why = page.starting() ? "it has not heard from its peers yet" : "it is OFFLINE";
-      exchange.refuse(503, "NOT_READY", "no call would be answered: " + why);
+      exchange.refuse(503, "NOT_READY", "this replica manager cannot answer calls: " + why);
     } else {
       exchange.give(new Readiness(true));
     }

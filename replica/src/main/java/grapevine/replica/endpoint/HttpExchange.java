@@ -27,7 +27,7 @@ record HttpExchange(Request request, Response response, Callback callback) {
     }
     byte[] body = Content.Source.asInputStream(request).readNBytes(BODY_BYTES_MAX + 1);
     if (body.length > BODY_BYTES_MAX) {
-      refuse(413, "BODY_TOO_LARGE", "a body has at most " + BODY_BYTES_MAX + " bytes");
+      refuse(413, "BODY_TOO_LARGE", "the request body can have at most " + BODY_BYTES_MAX + " bytes");
       return;
     }
     try {

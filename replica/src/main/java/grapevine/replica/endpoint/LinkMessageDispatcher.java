@@ -125,7 +125,7 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
     Optional<ProcessIdentity> sender = connection.identity();
     for (LinkMessage message : messages) {
       if (sender.isPresent() && !LinkPermissions.maySend(sender.get(), message)) {
-        connection.refuse(sender.get() + " sent what it may not send");
+        connection.refuse(sender.get() + " sent a message that it is not permitted to send");
         return;
       }
       if (message instanceof LinkMessage.Call call) {

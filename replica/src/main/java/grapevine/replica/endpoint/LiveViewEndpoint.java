@@ -25,7 +25,7 @@ public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
   void find(String path, HttpExchange exchange) {
     Optional<CallId> callId = OperationRepairSource.callIdOf(path);
     if (callId.isEmpty()) {
-      exchange.refuse(400, "PARAMETER_INVALID", "the path ends with 32 hexadecimal digits");
+      exchange.refuse(400, "PARAMETER_INVALID", "the path must end with 32 hexadecimal digits");
       return;
     }
     Optional<CompletableFuture<UpdateProgressPage>> found = tracer.find(callId.get());
@@ -53,7 +53,7 @@ public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
 
   private static void busy(HttpExchange exchange) {
     exchange.header(HttpHeader.RETRY_AFTER, 1);
-    exchange.refuse(503, "BUSY", "too much is asked at once, or the disk is full; ask again");
+    exchange.refuse(503, "BUSY", "too many concurrent requests, or the disk is full; try again");
   }
 
   void order(byte[] body, HttpExchange exchange) {
@@ -61,7 +61,7 @@ public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
       exchange.refuse(
           403,
           "CHAOS_OFF",
-          "this process was not started with --chaos; start it so to break it on purpose");
+          "this process was not started with --chaos; restart it with that flag to inject faults");
       return;
     }
     chaos.order(Json.read(body, InjectedFaults.class));

@@ -51,12 +51,12 @@ public record MemberEndpoint(MemberAdmin admin) {
     MemberId member;
     try {
       if (asked.name == null || !ReplicaConfiguration.NAME.matcher(asked.name).matches()) {
-        throw new IllegalArgumentException("a name has 1 to 32 letters, digits, '-' and '_'");
+        throw new IllegalArgumentException("the name must have 1 to 32 letters, digits, '-' and '_'");
       }
       member = new MemberId(asked.name, Long.parseUnsignedLong(asked.incarnation, 16));
       HostPort address = HostPort.parse(String.valueOf(asked.address));
       if (!member.isKnown() || address.port() == 0 || PeerAddresses.isWildcard(address)) {
-        throw new IllegalArgumentException("an incarnation, and an address that others can reach");
+        throw new IllegalArgumentException("the incarnation must be valid, and other members must be able to reach the address");
       }
     } catch (IllegalArgumentException e) {
       answer.refuse(
@@ -74,7 +74,7 @@ public record MemberEndpoint(MemberAdmin admin) {
 
   private void retire(Retire asked, MemberAdmin.Responder answer) {
     if (asked.name == null) {
-      answer.refuse(400, "FIELD_INVALID", "name whom to retire: {\"name\":\"rm3\"}");
+      answer.refuse(400, "FIELD_INVALID", "name the process to retire: {\"name\":\"rm3\"}");
     } else if (Boolean.TRUE.equals(asked.frontEnd)) {
       admin.retireFrontEnd(asked.name, answer);
     } else {

@@ -61,14 +61,14 @@ public final class PhotoEndpoint {
     if (exchange.request().getMethod().equals("GET") && hash.isEmpty()) {
       admit(lists, exchange, admitted -> run(lists, admitted, () -> admitted.give(photos.list())));
     } else if (!PhotoBlob.isHash(hash)) {
-      exchange.refuse(404, "PHOTO_UNKNOWN", "a photo's name is its SHA-256 in lower case");
+      exchange.refuse(404, "PHOTO_UNKNOWN", "a photo's name must be its SHA-256 in lower case");
     } else if (exchange.request().getMethod().equals("GET")) {
       admit(reads, exchange, admitted -> run(reads, admitted, () -> read(hash, admitted)));
     } else if (level.agreed() < FeatureLevel.SIXTH) { // R26
       exchange.refuse(409, "RELEASE_TOO_OLD", "photos need feature level " + FeatureLevel.SIXTH);
     } else if (exchange.request().getLength() > PhotoBlob.BYTES_MAX) {
       exchange.refuse(
-          413, "BODY_TOO_LARGE", "a photo has at most " + PhotoBlob.BYTES_MAX + " bytes");
+          413, "BODY_TOO_LARGE", "a photo can have at most " + PhotoBlob.BYTES_MAX + " bytes");
     } else {
       admit(writes, exchange, admitted -> receive(hash, admitted));
     }
@@ -80,7 +80,7 @@ public final class PhotoEndpoint {
       then.accept(exchange.afterwards(lane.places::release));
     } else {
       exchange.header(HttpHeader.RETRY_AFTER, 1);
-      exchange.refuse(503, "BUSY", "too many requests for photos wait here: try again later");
+      exchange.refuse(503, "BUSY", "too many photo requests are waiting: try again later");
     }
   }
 
@@ -90,7 +90,7 @@ public final class PhotoEndpoint {
           try {
             work.run();
           } catch (IOException | RuntimeException e) {
-            LOG.warn("a request for photos has failed: {}; check the disk", e.toString());
+            LOG.warn("a photo request failed: {}; check the disk", e.toString());
             exchange.refuse(503, "PHOTO_FAILED", "the disk has failed: " + e.getMessage());
           }
         });
@@ -101,7 +101,7 @@ public final class PhotoEndpoint {
         .read(hash)
         .ifPresentOrElse(
             blob -> exchange.give("application/octet-stream", blob),
-            () -> exchange.refuse(404, "PHOTO_UNKNOWN", "no intact copy of this photo is here"));
+            () -> exchange.refuse(404, "PHOTO_UNKNOWN", "this member has no intact copy of the photo"));
   }
 
   private void receive(String hash, HttpExchange exchange) {
@@ -111,17 +111,17 @@ public final class PhotoEndpoint {
         Promise.Invocable.from(
             Invocable.InvocationType.NON_BLOCKING,
             (byte[] blob) -> run(writes, exchange, () -> store(hash, blob, exchange)),
-            failure -> exchange.refuse(400, "BODY_INVALID", "the photo has not arrived whole")));
+            failure -> exchange.refuse(400, "BODY_INVALID", "the photo upload was incomplete")));
   }
 
   private void store(String hash, byte[] blob, HttpExchange exchange) throws IOException {
     if (!PhotoBlob.hash(blob).equals(hash)) {
-      exchange.refuse(400, "BODY_INVALID", "these bytes have another hash");
+      exchange.refuse(400, "BODY_INVALID", "the uploaded bytes do not match the hash in the path");
       return;
     }
     switch (photos.store(hash, blob)) {
       case STORED -> exchange.give(new PhotoBlob.UploadReceipt(name, memberCount.getAsInt()));
-      case NO_ROOM -> exchange.refuse(507, "DISK_FULL", "the room that is left is kept for orders");
+      case NO_ROOM -> exchange.refuse(507, "DISK_FULL", "the remaining disk space is reserved for orders");
       case LEAVING -> exchange.refuse(503, "LEAVING", "this member is leaving the cluster");
     }
   }

@@ -40,7 +40,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
     report(
         view,
         "grapevine.members",
-        "replica managers that take part, as far as they have been met",
+        "joining and active replica managers that this member knows of",
         report -> report.members().stream().filter(Member::isIn).count());
     report(view, "grapevine.own.records", "records made here", ReplicaGauges::ownRecords);
     report(
@@ -56,7 +56,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
     report(
         view,
         "grapevine.starting",
-        "1 until the other members were heard, or waited for",
+        "1 after a start, until the other members have answered or the wait has timed out",
         report -> report.isStarting() ? 1 : 0);
   }
 
@@ -71,7 +71,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
         "grapevine.status",
         "what front ends are told: 0 ACTIVE, 1 OVERLOADED, 2 OFFLINE",
         () -> ProcessMetrics.number(reported.current()));
-    metrics.gauge("grapevine.links", "links that others have dialled to here", connections::size);
+    metrics.gauge("grapevine.links", "open incoming links", connections::size);
     metrics.links(connections.counters());
     peers.onNew(name -> peer(name, peers, view));
   }
@@ -81,12 +81,12 @@ public record ReplicaGauges(ProcessMetrics metrics) {
     peer(
         name,
         "grapevine.peer.link.up",
-        "1 while the link dialled from here is open",
+        "1 while the outgoing link to the peer is open",
         () -> peers.state(name).map(PeerLinks.PeerState::linkUp).orElse(false) ? 1 : 0);
     peer(
         name,
         "grapevine.peer.heard.ago.seconds",
-        "since the peer's last gossip; NaN for never since the start",
+        "time since the peer's last gossip; NaN if there was none since the start",
         () ->
             peers
                 .state(name)
@@ -103,7 +103,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
   public void forced(ForcedLogLifecycle forced) {
     metrics.gauge(
         "grapevine.majority",
-        "1 while a majority orders forced updates",
+        "1 while the forced log has a majority",
         () -> forced.isMajorityThere() ? 1 : 0);
   }
 
@@ -128,7 +128,7 @@ public record ReplicaGauges(ProcessMetrics metrics) {
   public void disk(DiskSpaceMonitor space) {
     metrics.gauge(
         "grapevine.disk.full",
-        "1 while updates are refused because there is too little room on the disk",
+        "1 while updates are refused because disk space is low",
         () -> space.isShort() ? 1 : 0);
   }
 

@@ -36,7 +36,7 @@ public final class SnapshotEndpoint {
   void serve(HttpExchange exchange) {
     if (!places.tryAcquire()) {
       exchange.header(HttpHeader.RETRY_AFTER, 5);
-      exchange.refuse(503, "TOO_MANY_SNAPSHOTS", "others are downloading: try again later");
+      exchange.refuse(503, "TOO_MANY_SNAPSHOTS", "too many snapshot downloads are in progress: try again later");
       return;
     }
     Request request = exchange.request();
@@ -102,8 +102,8 @@ public final class SnapshotEndpoint {
     if (failure instanceof SnapshotStore.NoSpaceException) {
       exchange.refuse(507, "DISK_FULL", failure.getMessage());
     } else {
-      LOG.warn("no snapshot could be made", failure);
-      exchange.refuse(503, "SNAPSHOT_FAILED", "no snapshot could be made: " + failure.getMessage());
+      LOG.warn("cannot create a snapshot", failure);
+      exchange.refuse(503, "SNAPSHOT_FAILED", "cannot create a snapshot: " + failure.getMessage());
     }
   }
 }

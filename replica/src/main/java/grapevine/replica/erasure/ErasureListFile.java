@@ -77,7 +77,7 @@ public final class ErasureListFile {
       isWritten = true;
     } catch (IOException e) {
       if (!hasFailed) {
-        LOG.warn("erasures wait until {} can be written: {}", file, e.toString());
+        LOG.warn("erasures are paused until {} can be written: {}", file, e.toString());
       }
     }
     hasFailed = !isWritten;
@@ -115,7 +115,7 @@ public final class ErasureListFile {
       ErasureListText found = ErasureListText.read(file);
       return found.clusterId().equals(clusterId) ? found.list() : ErasureList.EMPTY;
     } catch (IOException e) {
-      LOG.warn("{} is written anew: it {}", file, e.getMessage());
+      LOG.warn("rewriting {} because it {}", file, e.getMessage());
       return ErasureList.EMPTY;
     }
   }

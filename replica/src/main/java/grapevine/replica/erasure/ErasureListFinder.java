@@ -45,7 +45,7 @@ public final class ErasureListFinder {
     }
     if (text.damage().isPresent()) {
       throw new IllegalArgumentException(
-          "%s %s: give a whole copy to --erasures. To use what is left of it, put it beside the backup as %s"
+          "%s %s: pass a complete copy to --erasures. To use the readable part of this file, put it next to the backup as %s"
               .formatted(file, text.damage().get(), ErasureListText.NAME));
     }
     if (isOfAnother(text)) {
@@ -73,11 +73,11 @@ public final class ErasureListFinder {
     }
     if (clusterId.isEmpty() && clusters.size() > 1) {
       throw new IllegalArgumentException(
-          "beside "
+          "the erasure lists next to "
               + backup
-              + " are lists of erasures of the clusters "
+              + " belong to several clusters: "
               + String.join(", ", clusters)
-              + ": give --cluster-key, or move those of other clusters away");
+              + ". Pass --cluster-key, or move the other clusters' lists away");
     }
   }
 
@@ -103,7 +103,7 @@ public final class ErasureListFinder {
       ErasureListText text = ErasureListText.read(file);
       // The retention of another cluster would erase orders that this one has to keep.
       if (isOfAnother(text)) {
-        warnings.add(whose(file, text) + ". It is not used; give it to --erasures if it belongs.");
+        warnings.add(whose(file, text) + ". It is not used; pass it to --erasures if it applies to this cluster.");
         return;
       }
       clusters.add(text.clusterId());
@@ -131,7 +131,7 @@ public final class ErasureListFinder {
   }
 
   private static String whose(Path file, ErasureListText text) {
-    return file + " is of cluster " + text.clusterId() + ", and --cluster-key is of another";
+    return file + " belongs to cluster " + text.clusterId() + ", but --cluster-key belongs to a different cluster";
   }
 
   private static String cause(Path file, IOException e) {
@@ -146,7 +146,7 @@ public final class ErasureListFinder {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
       found.forEach(files::add);
     } catch (IOException | DirectoryIteratorException e) {
-      warnings.add("No list of erasures can be looked for in " + folder + " (" + e + ").");
+      warnings.add("Cannot search for erasure lists in " + folder + " (" + e + ").");
     }
     Collections.sort(files);
     return files;

@@ -21,7 +21,7 @@ public final class ErasureMetrics {
     metrics.gauge("grapevine.erasures.open", "erasures that are not complete", () -> open.size());
     metrics.gauge(
         "grapevine.erasures.oldest.seconds",
-        "how long ago the oldest open erasure was asked for",
+        "how long ago the oldest open erasure was requested",
         () -> oldestMillis(clock.millis()) / 1e3);
   }
 

@@ -127,7 +127,7 @@ public final class PurgeJob {
       return PAUSE_AFTER_FAILURE.plus(pauseAfter(clock.nanos() - beganNanos));
     }
     Duration took = Duration.ofNanos(clock.nanos() - beganNanos);
-    LOG.info("the files are cleared of what was erased, in {} ms", took.toMillis());
+    LOG.info("purged erased data from this member's files in {} ms", took.toMillis());
     done = begun.turn();
     begun = null;
     return pauseAfter(took.toNanos());
@@ -142,13 +142,12 @@ public final class PurgeJob {
     if (!retired.isEmpty()) {
       return Optional.of(
           retired.get(0)
-              + " holds updates that are not resubmitted yet. If they cannot be, delete it");
+              + " holds updates that have not been resubmitted yet. If they cannot be " + "resubmitted, delete that directory");
     }
     return forced.forget(begun.forcedIndex())
         ? Optional.empty()
         : Optional.of(
-            "the forced log needs every member before it drops its entries. Start or retire those"
-                + " that are away");
+            "the forced log can delete its entries only when every member has them. Start" + " or retire the members that are down");
   }
 
   private void purgeDatabase() throws InterruptedException, ExecutionException {
@@ -161,8 +160,7 @@ public final class PurgeJob {
         return;
       } catch (TimeoutException e) {
         sayWait(
-            "the database is purged when every member has the records of this one. If it must be"
-                + " rewritten, that takes minutes for some gigabytes");
+            "the database can be purged only when every member has this member's records." + " If the file must be rewritten, a few gigabytes take minutes");
       }
     }
   }
@@ -175,18 +173,18 @@ public final class PurgeJob {
   private void sayWait(String reason) {
     if (clock.nanos() - saidNanos >= WAIT_SAID_NANOS) {
       saidNanos = clock.nanos();
-      LOG.warn("an erasure waits: {}", reason);
+      LOG.warn("an erasure is waiting: {}", reason);
     }
   }
 
   private void sayFailure(Throwable e) {
     if (DiskFullCheck.isMissingFor(e)) {
       LOG.error(
-          "an erasure waits for room in {}, and goes on by itself when there is some: {}",
+          "an erasure is waiting for disk space in {}, and continues automatically when" + " space is free: {}",
           data,
           e.getMessage());
     } else {
-      LOG.error("the files in {} were not cleared, and it is tried again: check the disk", data, e);
+      LOG.error("cannot purge the files in {}, will retry: check the disk", data, e);
     }
   }
 }

@@ -96,14 +96,14 @@ public final class OrderExpiryJob {
         isCaughtUp &= step.isAll();
       }
     } catch (RuntimeException e) {
-      LOG.error("orders that nobody answers do not expire here for now: check the disk", e);
+      LOG.error("cannot expire unanswered orders at the moment: check the disk", e);
     }
   }
 
   private Duration make(Update update) throws InterruptedException {
     long beganNanos = clock.nanos();
     if (updates.make(update).isEmpty()) {
-      LOG.info("an order does not expire for now: the update was refused");
+      LOG.info("an unanswered order was not expired, because the update was refused");
     }
     return Duration.ofNanos(RESTS * (clock.nanos() - beganNanos));
   }

@@ -92,7 +92,7 @@ public final class OrderExpiryScan {
       return orders.find(placed.order());
     } catch (DamagedRecordException e) {
       // The scrubber repairs the row. Meanwhile, another replica manager expires the order.
-      LOG.warn("{} cannot be read, so it does not expire here: {}", placed.orderId(), e.toString());
+      LOG.warn("cannot read order {}, so this member will not expire it: {}", placed.orderId(), e.toString());
       return Optional.empty();
     }
   }

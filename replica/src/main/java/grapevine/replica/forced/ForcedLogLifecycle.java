@@ -193,7 +193,7 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
   private String renewal() {
     String other =
         peers.targets().values().stream().findFirst().map(HostPort::toString).orElse("HOST:PORT");
-    return "Have it retired, then start it as always; it comes back as a new member with all that it had: ./grapevine cluster retire "
+    return "Retire this member, then start it as usual; it rejoins as a new member and " + "keeps its data: ./grapevine cluster retire "
         + me.name()
         + " --url http://"
         + other
@@ -289,7 +289,7 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
       wasMajorityThere |= isThere;
       notifyAll();
     }
-    LOG.info("forced updates {}", isThere ? "can be decided" : "wait: there is no majority");
+    LOG.info("forced updates {}", isThere ? "can be decided" : "are paused: there is no majority");
     queue.add(new Input.Majority(isThere), 0);
   }
 
@@ -297,7 +297,7 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
   public void behind(long index) {
     fail(
         ExitCode.SNAPSHOT_NEEDED,
-        "the others have discarded forced updates that this disk lacks: start again, and a snapshot is fetched",
+        "the other members have discarded forced updates that this disk lacks: " + "restart to fetch a snapshot",
         null);
   }
 
@@ -312,7 +312,7 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
         if (!isClosed && !isWaitingForRoom) {
           isWaitingForRoom = true;
           LOG.error(
-              "no room for the log of forced updates: they wait until there is ({})",
+              "no disk space left for the log of forced updates: forced updates are paused " + "until space is free ({})",
               cause.getMessage());
           majority(false);
           opener.execute(this::openAgain);
@@ -360,7 +360,7 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
         return;
       }
     }
-    LOG.info("there is room for the log of forced updates again");
+    LOG.info("disk space is available again for the log of forced updates");
     open(founders);
   }
 

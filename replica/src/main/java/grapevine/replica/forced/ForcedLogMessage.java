@@ -32,7 +32,7 @@ record ForcedLogMessage(Kind kind, long number, ByteBuffer body) {
           return kind;
         }
       }
-      throw new IllegalArgumentException("a message of kind " + code);
+      throw new IllegalArgumentException("unknown message kind " + code);
     }
   }
 
@@ -52,7 +52,7 @@ record ForcedLogMessage(Kind kind, long number, ByteBuffer body) {
    */
   static ForcedLogMessage decode(byte[] message) {
     if (message.length < HEADER_BYTES || message.length > ForcedLogSettings.MESSAGE_BYTES_MAX) {
-      throw new IllegalArgumentException("a message of " + message.length + " bytes");
+      throw new IllegalArgumentException("invalid message size: " + message.length + " bytes");
     }
     ByteBuffer bytes = ByteBuffer.wrap(message);
     Kind kind = Kind.of(bytes.get());

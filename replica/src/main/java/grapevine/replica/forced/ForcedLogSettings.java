@@ -44,11 +44,11 @@ public record ForcedLogSettings(
 
   public ForcedLogSettings {
     if (electionMin.compareTo(electionMax) >= 0) {
-      throw new IllegalArgumentException("electionMin is less than electionMax");
+      throw new IllegalArgumentException("electionMin must be less than electionMax");
     }
     if (markerEvery < 1 || kept < 1 || segmentBytes < MESSAGE_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "at least one entry between markers, one kept, and a message in a segment");
+          "markerEvery and kept must be at least 1, and a segment must fit the largest message");
     }
   }
 

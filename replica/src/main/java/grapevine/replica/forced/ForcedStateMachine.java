@@ -224,7 +224,7 @@ final class ForcedStateMachine extends BaseStateMachine {
     if (log.getNextIndex() > first.getIndex()) {
       if (!first.equals(log.getTermIndex(first.getIndex()))) {
         events.failed(
-            new IOException("the log here disagrees with what the others have cut at " + first));
+            new IOException("this member's forced log conflicts with the leader's, which begins at " + first));
       }
       return CompletableFuture.completedFuture(null);
     }

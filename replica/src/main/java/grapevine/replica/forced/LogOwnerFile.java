@@ -30,7 +30,7 @@ final class LogOwnerFile {
     }
     if (isLogNeeded) {
       throw new IOException(
-          directory + " is gone, with what " + me + " has voted: it can only come back as new");
+          directory + " is missing, and with it the Raft votes of " + me + ": this replica manager can only rejoin as a new member");
     }
     Files.createDirectories(directory);
     DurableFiles.write(file, me + "\n");

@@ -117,7 +117,7 @@ final class LogRepair {
     }
     delete(segments, first);
     LOG.warn(
-        "{} was damaged: the database has what it did, so the log begins at entry {} now. Check the disk",
+        "{} was damaged: the database already has the results of the damaged entries," + " so the log now begins at entry {}. Check the disk",
         damaged.path(),
         first);
   }
@@ -176,17 +176,17 @@ final class LogRepair {
     TornWrite end = new TornWrite(damaged);
     if (ballot.isCommitted(index) && end.isOne()) {
       write(damaged.path(), SegmentFile.entry(ballot.voters()), damaged.damage());
-      LOG.warn("{} was damaged at its end, and is mended. Check the disk", damaged.path());
+      LOG.warn("{} was damaged at its end, and has been repaired. Check the disk", damaged.path());
     } else if (applied == index && before != null && end.isOne()) {
       // The entry is a command, so it has the same term as the entry before it.
       marker.jump(TermIndex.valueOf(before.getTerm(), index));
       delete(segments, Long.MAX_VALUE);
       LOG.warn(
-          "{} was damaged at its end: the database has what it did, so the log goes on behind it. Check the disk",
+          "{} was damaged at its end: the database already has the result of the " + "damaged entry, so the log continues after it. Check the disk",
           damaged.path());
     } else if (isNeverAcknowledged(index, damaged, end)) {
       cut(damaged);
-      LOG.info("{}: cut off entry {}, which was not written whole", damaged.path(), index);
+      LOG.info("{}: removed entry {}, which was only partly written", damaged.path(), index);
     } else {
       throw unreadable(damaged, index);
     }

@@ -29,12 +29,12 @@ record RaftMetadata(long term, LogEntryProto voters) {
     try (InputStream in = Files.newInputStream(file)) {
       vote.load(in);
       if (vote.getProperty("votedFor") == null) {
-        throw new IllegalArgumentException("it does not say for whom");
+        throw new IllegalArgumentException("the file has no votedFor entry");
       }
       return new RaftMetadata(Long.parseLong(vote.getProperty("term", "")), voters(log));
     } catch (NoSuchFileException | IllegalArgumentException e) {
       throw new DamagedLogException(
-          "what this member has voted cannot be read from " + file + ": " + e.getMessage(), e);
+          "cannot read this member's Raft vote from " + file + ": " + e.getMessage(), e);
     }
   }
 

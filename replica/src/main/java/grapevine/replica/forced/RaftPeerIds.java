@@ -29,7 +29,7 @@ final class RaftPeerIds {
     String text = id.toString();
     int dot = text.lastIndexOf('.');
     if (dot < 0) {
-      throw new IllegalArgumentException(text + " is no member's identity");
+      throw new IllegalArgumentException(text + " is not a valid member id");
     }
     return new MemberId(
         text.substring(0, dot), Long.parseUnsignedLong(text.substring(dot + 1), 16));

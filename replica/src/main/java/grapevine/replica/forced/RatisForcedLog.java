@@ -129,7 +129,7 @@ public final class RatisForcedLog implements ForcedLog {
       ForcedLogSettings settings)
       throws IOException {
     if (isFounding && !initialVoters.contains(me)) {
-      throw new IllegalArgumentException(me + " is none of those that found the log");
+      throw new IllegalArgumentException(me + " is not a founding member of the forced log");
     }
     boolean isLogNeeded = isFounding && appliedIndex >= 0;
     LogOwnerFile.take(directory, me, isLogNeeded);
@@ -186,7 +186,7 @@ public final class RatisForcedLog implements ForcedLog {
 
   private boolean propose(Proposals.Key key, byte[] command) {
     if (command.length > ForcedLogSettings.COMMAND_BYTES_MAX) {
-      throw new IllegalArgumentException("a command of " + command.length + " bytes");
+      throw new IllegalArgumentException("the command is too large: " + command.length + " bytes");
     }
     if (isClosed
         || isFailed
@@ -270,7 +270,7 @@ public final class RatisForcedLog implements ForcedLog {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      LOG.warn("{}: while closing the forced log: {}", me, e.toString());
+      LOG.warn("{}: error while closing the forced log: {}", me, e.toString());
     }
     threads.end();
   }
@@ -368,7 +368,7 @@ public final class RatisForcedLog implements ForcedLog {
         division.getRaftConf().getCurrentPeers().stream()
             .anyMatch(peer -> peer.getId().equals(division.getId()));
     if (now - aliveNanos > SILENT_CLOSE_NANOS && isVoter && !machine.isDismissed()) {
-      machineEvents.failed(new IOException("the library has closed the log; see what it logged"));
+      machineEvents.failed(new IOException("Apache Ratis has closed the forced log; see its log messages"));
     }
   }
 

@@ -53,7 +53,7 @@ final class RpcClient {
       transport.send(peer, ForcedLogMessage.encode(kind, number, request));
       return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      InterruptedIOException interrupted = new InterruptedIOException("while waiting for " + peer);
+      InterruptedIOException interrupted = new InterruptedIOException("interrupted while waiting for " + peer);
       interrupted.initCause(e);
       throw interrupted;
     } catch (TimeoutException e) {

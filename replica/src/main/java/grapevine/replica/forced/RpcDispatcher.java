@@ -85,16 +85,16 @@ final class RpcDispatcher {
         default -> threads.execute(() -> serve(from, message));
       }
     } catch (RejectedExecutionException e) {
-      LOG.debug("too much from {}", from);
+      LOG.debug("dropped a request from {}: too many are waiting", from);
     } catch (IllegalArgumentException e) {
-      LOG.warn("dropped what {} sent: {}", from, e.getMessage());
+      LOG.warn("dropped an invalid message from {}: {}", from, e.getMessage());
     }
   }
 
   private void adopt(ForcedLogMessage message) {
     int length = message.body().remaining() - CLIENT_ID_BYTES;
     if (length < 0 || length > ForcedLogSettings.COMMAND_BYTES_MAX) {
-      throw new IllegalArgumentException("a proposal of " + length + " bytes");
+      throw new IllegalArgumentException("invalid proposal size: " + length + " bytes");
     }
     byte[] proposer = new byte[CLIENT_ID_BYTES];
     message.body().get(proposer);
@@ -131,7 +131,7 @@ final class RpcDispatcher {
           check(from, request.getServerRequest());
           answer(from, message, server.startLeaderElection(request));
         }
-        default -> throw new IllegalArgumentException("no request: " + message.kind());
+        default -> throw new IllegalArgumentException("not a request: " + message.kind());
       }
     } catch (IOException | RuntimeException e) {
       refuse(from, message, e);
@@ -181,7 +181,7 @@ final class RpcDispatcher {
   private static void check(MemberId from, RaftRpcRequestProto header) {
     if (!header.getRequestorId().toStringUtf8().equals(from.toString())) {
       throw new IllegalArgumentException(
-          from + " speaks for " + header.getRequestorId().toStringUtf8());
+          from + " sent a request in the name of " + header.getRequestorId().toStringUtf8());
     }
   }
 

@@ -64,7 +64,7 @@ final class SegmentFile {
   static long firstIndex(Path path) {
     Matcher name = NAME.matcher(path.getFileName().toString());
     if (!name.matches()) {
-      throw new IllegalArgumentException(path + " is no file of the log");
+      throw new IllegalArgumentException(path + " is not a segment file of the forced log");
     }
     return Long.parseLong(name.group(1) == null ? name.group(2) : name.group(1));
   }

@@ -77,7 +77,7 @@ public final class DiskSpaceMonitor {
     try {
       bytes = usable.bytes();
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot tell how much room is left in {}: {}", where, e.toString());
+      LOG.warn("cannot determine the free disk space in {}: {}", where, e.toString());
       bytes = Long.MAX_VALUE;
     }
     // A shortage ends only with a quarter more space than the reserve, so that the state does not
@@ -86,12 +86,12 @@ public final class DiskSpaceMonitor {
     boolean isBelow = bytes < wantedBytes;
     if (isBelow && !isBelowReserve) {
       LOG.warn(
-          "only {} MiB are left in {}: updates are refused until there are {} MiB; free some, or enlarge the disk",
+          "only {} MiB are left in {}: updates are refused until {} MiB are free; free " + "some space, or enlarge the disk",
           bytes / MEBIBYTE,
           where,
           (reserveBytes + reserveBytes / 4) / MEBIBYTE);
     } else if (!isBelow && isBelowReserve) {
-      LOG.info("there is room in {} again: updates are taken", where);
+      LOG.info("{} has enough disk space again: updates are accepted", where);
     }
     isBelowReserve = isBelow;
   }

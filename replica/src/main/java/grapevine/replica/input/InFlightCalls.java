@@ -32,7 +32,7 @@ public final class InFlightCalls {
   public Origin leave(long number) {
     Origin origin = origins.remove(number);
     if (origin == null) {
-      throw new IllegalStateException("the core answered call " + number + " twice or unasked");
+      throw new IllegalStateException("the core answered call " + number + " twice, or that call was never made");
     }
     return origin;
   }

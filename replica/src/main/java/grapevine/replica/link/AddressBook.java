@@ -37,7 +37,7 @@ public final class AddressBook {
         }
       }
     } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("{} cannot be read and is of no use: {}", file, e.toString());
+      LOG.warn("cannot read the saved peer addresses in {}: {}", file, e.toString());
     }
     return addresses;
   }

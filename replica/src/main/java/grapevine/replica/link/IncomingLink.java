@@ -65,7 +65,7 @@ public final class IncomingLink
       listener.opened(this);
       isGreeted = true;
     } else {
-      close(StatusCode.TRY_AGAIN_LATER, "no room for this link");
+      close(StatusCode.TRY_AGAIN_LATER, "too many links are open");
     }
   }
 
@@ -154,13 +154,13 @@ public final class IncomingLink
 
   @Override
   public void overflowed() {
-    LOG.warn("link from {} reads too slowly and is cut off", remote());
+    LOG.warn("link from {} reads too slowly and was disconnected", remote());
     cut();
   }
 
   @Override
   public void failed(Throwable cause) {
-    LOG.debug("link from {} took no frame: {}", remote(), cause.toString());
+    LOG.debug("cannot send a frame on the link from {}: {}", remote(), cause.toString());
     cut();
   }
 

@@ -102,7 +102,7 @@ public final class IncomingLinks {
       if (!level.admits(connection.level())) {
         connection.close(StatusCode.POLICY_VIOLATION, level.refusal(connection.level()));
       } else if (tls.isRequired() && connection.identity().isEmpty()) {
-        connection.close(StatusCode.POLICY_VIOLATION, "all links are encrypted by now");
+        connection.close(StatusCode.POLICY_VIOLATION, "the cluster now requires encrypted links");
       }
     }
   }

@@ -66,8 +66,7 @@ final class DiskFullHandler {
   void commitFoundNoRoom(DiskFullException e) {
     if (!isOn) {
       LOG.error(
-          "the disk is full: updates are refused and queries still answered; nothing is lost. Free"
-              + " some space, and this replica manager continues by itself ({})",
+          "the disk is full: updates are refused and queries still answered; nothing is" + " lost. Free some space, and this replica manager continues automatically " + "({})",
           e.getMessage());
       sinceNanos = clock.nanos();
       isOn = true;
@@ -78,7 +77,7 @@ final class DiskFullHandler {
   void commitSucceeded() {
     if (isOn) {
       long seconds = (clock.nanos() - sinceNanos) / 1_000_000_000;
-      LOG.info("the disk has room again after {} s: updates are accepted", seconds);
+      LOG.info("disk space is available again after {} s: updates are accepted", seconds);
       isOn = false;
       space.full(false);
     }

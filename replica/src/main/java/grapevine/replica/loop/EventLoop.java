@@ -140,7 +140,7 @@ public final class EventLoop implements AutoCloseable {
     } catch (StorageFailedException e) {
       fail(
           ExitCode.STORAGE_FAILED,
-          "storage failed, nothing is acknowledged any more: check the disk and restart",
+          "storage failed, so no more updates are acknowledged: check the disk and restart",
           e);
     } catch (DatabaseRefusedException e) {
       fail(ExitCode.DATABASE_REFUSED, e.getMessage(), null);
@@ -153,7 +153,7 @@ public final class EventLoop implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       fail(
           ExitCode.FAILED,
-          "a defect stopped this replica manager; please report it, then restart",
+          "an internal error stopped this replica manager; please report it, then restart",
           e);
     }
   }
@@ -315,7 +315,7 @@ public final class EventLoop implements AutoCloseable {
         throw new ReplicaFailure(
             ExitCode.SNAPSHOT_NEEDED,
             behind.peer()
-                + " has discarded records that this disk lacks: start again to fetch a snapshot",
+                + " has discarded records that this disk lacks: restart to fetch a snapshot",
             null);
       } else if (effect instanceof Effect.Diverged diverged) {
         report(diverged);
@@ -331,8 +331,7 @@ public final class EventLoop implements AutoCloseable {
     return new ReplicaFailure(
         ExitCode.RETIRED,
         fenced.reason()
-            + ": start it again, and it returns as a new member and resubmits what only its disk"
-            + " had",
+            + ": restart this replica manager; it rejoins as a new member and resubmits the" + " updates that only its disk had",
         null);
   }
 
@@ -345,7 +344,7 @@ public final class EventLoop implements AutoCloseable {
     metrics.diverged();
     if (view.diverged(diverged)) {
       LOG.error(
-          "DIVERGED from {} at {}: digest {} here, {} there; keep both databases and report this defect",
+          "DIVERGED from {} at {}: digest {} here, {} there; keep both databases and " + "report this bug",
           diverged.peer(),
           diverged.valueTimestamp(),
           Long.toHexString(diverged.mine()),

@@ -158,7 +158,7 @@ public final class QueryReaders implements AutoCloseable {
       }
     } catch (RuntimeException e) {
       // Whoever asks for the restaurant finds the damage, and has it repaired.
-      LOG.warn("the restaurants could not be read ahead: {}", e.getMessage());
+      LOG.warn("cannot preload the restaurants: {}", e.getMessage());
     }
     return TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
   }

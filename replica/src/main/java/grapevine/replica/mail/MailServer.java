@@ -37,10 +37,10 @@ public record MailServer(Security security, String host, int port, String user, 
     }
     if (security == Security.STARTTLS && port == Security.TLS.usualPort) {
       throw new IllegalArgumentException(
-          "--mail-server: port 465 speaks TLS at once. Use smtps://");
+          "--mail-server: port 465 uses implicit TLS. Use smtps://");
     }
     if ((user == null) != (password == null)) {
-      throw new IllegalArgumentException("--mail-user and --mail-password-file come together");
+      throw new IllegalArgumentException("--mail-user and --mail-password-file must be given together");
     }
   }
 

@@ -106,7 +106,7 @@ public final class SmtpSender implements MailSender {
     }
     if (code < 400) {
       String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
-      return new Outcome(Ending.NOT_NOW, "No mail got to " + server + ". " + told(reason, mail));
+      return new Outcome(Ending.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
     }
     Ending ending =
         code < 500

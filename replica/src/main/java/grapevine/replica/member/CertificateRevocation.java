@@ -42,7 +42,7 @@ public final class CertificateRevocation implements AutoCloseable {
     try {
       now = agreed.now();
     } catch (RuntimeException e) {
-      LOG.error("newly retired processes are not shut out here for now: check the disk", e);
+      LOG.error("cannot revoke the certificates of newly retired processes at the moment: check the disk", e);
       return;
     }
     if (!now.equals(retired)) {

@@ -118,7 +118,7 @@ public final class MemberAdmin {
             .filter(other -> other.state() != Member.State.RETIRED)
             .findFirst();
     if (known.isPresent() && !known.get().isIn()) {
-      answer.refuse(410, "MEMBER_RETIRED", member + " was retired: join as another incarnation");
+      answer.refuse(410, "MEMBER_RETIRED", member + " was retired: join as a new incarnation");
     } else if (known.isPresent()) {
       answer.give(page());
     } else if (namesake.isPresent()) {
@@ -131,7 +131,7 @@ public final class MemberAdmin {
               new Refusal(
                   504,
                   "OUTCOME_UNKNOWN",
-                  member + " may still become a member: ask again, which cannot do it twice");
+                  member + " may still become a member: it is safe to repeat the request");
       await(() -> propose(new ForcedCommand.Join(member, address)), isIn, late, JOIN_MAX, answer);
     }
   }
@@ -142,7 +142,7 @@ public final class MemberAdmin {
       answer.refuse(
           409,
           "RELEASE_TOO_OLD",
-          "some processes run a release that knows no invitations, so nobody was invited");
+          "some processes run a release that does not support invitations, so no " + "process was invited");
     } else if (isAllowed(view.report(), answer)) {
       ProcessIdentity frontEnd = ProcessIdentity.frontEnd(name);
       shutOut(frontEnd, () -> new RetiredFrontEnd(name, Member.State.RETIRED), answer);
@@ -154,7 +154,7 @@ public final class MemberAdmin {
     await(
         () -> retirement.propose(process, atMillis),
         () -> retirement.isDone(process, atMillis) ? Optional.of(page.get()) : Optional.empty(),
-        () -> problem(process + " is not shut out yet: ask again, which cannot do it twice"),
+        () -> problem(process + " still has a valid certificate: it is safe to repeat the request"),
         RETIRE_MAX,
         answer);
   }
@@ -170,7 +170,7 @@ public final class MemberAdmin {
       entered.give(entry(last.get()));
     } else if (last.get().id().equals(report.member())) {
       answer.refuse(
-          409, "ASK_ANOTHER", "a member is not retired by itself: ask another, or let it leave");
+          409, "ASK_ANOTHER", "a member cannot retire itself: ask a different member, or tell this one to leave");
     } else if (isLastActive(report, last.get())) {
       refusals.lastActive(name, answer);
     } else if (isAllowed(report, answer)) {
@@ -224,9 +224,9 @@ public final class MemberAdmin {
               refuse(
                   504,
                   "NOT_DRAINED",
-                  "not all photos have reached the others ("
+                  "not all photos have reached the other members ("
                       + handOver.failure().get()
-                      + "): this replica manager goes on; check their disks, then ask again");
+                      + "): this replica manager stays in the cluster; check their disks, then try again");
               return;
             }
             isLeaving = true;
@@ -252,10 +252,10 @@ public final class MemberAdmin {
         504,
         "NOT_DRAINED",
         laggards.isEmpty()
-            ? "not all photos have reached the others yet: this replica manager goes on; ask again when their grapevine_photos_missing is 0"
-            : "not everything of this replica manager has reached "
+            ? "not all photos have reached the other members yet: this replica manager " + "stays in the cluster; try again when their grapevine_photos_missing is 0"
+            : "not all records of this replica manager have reached "
                 + laggards
-                + ": it goes on; ask again when they answer, or retire those that are dead");
+                + ": it stays in the cluster; try again when those members answer, or retire the dead ones");
   }
 
   /**
@@ -285,7 +285,7 @@ public final class MemberAdmin {
 
   private boolean isAllowed(ReplicaReport report, Responder answer) {
     if (!PublishedCoreState.isActive(report)) {
-      answer.refuse(503, "NOT_ACTIVE", "this replica manager is no active member: ask another");
+      answer.refuse(503, "NOT_ACTIVE", "this replica manager is not an active member: ask a different member");
       return false;
     }
     if (!forced.isMajorityThere()) {
@@ -331,7 +331,7 @@ public final class MemberAdmin {
       Responder answer) {
     if (waiting.incrementAndGet() > WAITING_MAX) {
       waiting.decrementAndGet();
-      answer.refuse(503, "BUSY", "too many changes wait here: try again later");
+      answer.refuse(503, "BUSY", "too many membership changes are waiting: try again later");
       return;
     }
     PendingChange change = new PendingChange(proposal, done, late, clock.nanos() + max.toNanos(), answer);

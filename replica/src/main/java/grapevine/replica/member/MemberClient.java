@@ -89,7 +89,7 @@ public final class MemberClient {
     try {
       connection = connections.open(URI.create(url));
     } catch (MalformedURLException e) {
-      throw new Refused(url + " is no replica manager's URL: " + e.getMessage());
+      throw new Refused(url + " is not a replica manager's URL: " + e.getMessage());
     }
     try {
       connection.setConnectTimeout(CONNECT_MILLIS);
@@ -106,7 +106,7 @@ public final class MemberClient {
     } catch (SSLException e) {
       throw ForeignCertificateException.isIn(e) ? new Refused(url + ": " + e.getMessage()) : e;
     } catch (InvalidJsonException e) {
-      throw new IOException(url + " answers what cannot be read: " + e.getMessage(), e);
+      throw new IOException(url + " sent an invalid response: " + e.getMessage(), e);
     } finally {
       connection.disconnect();
     }

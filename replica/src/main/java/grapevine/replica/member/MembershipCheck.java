@@ -54,7 +54,7 @@ public final class MembershipCheck {
           return Scheduler.PacedJob.END;
         }
       } catch (IOException e) {
-        LOG.debug("{} cannot be asked about the members: {}", peer.getKey(), e.toString());
+        LOG.debug("cannot get the member list from {}: {}", peer.getKey(), e.toString());
       }
     }
     return PAUSE;
@@ -68,9 +68,9 @@ public final class MembershipCheck {
           new ReplicaFailure(
               ExitCode.RETIRED,
               page.name()
-                  + " says that the others go on without "
+                  + " reports that the other members have removed "
                   + me
-                  + ": start it again, and it comes back as a new member with what only its disk had",
+                  + ": restart this replica manager; it rejoins as a new member and resubmits the" + " updates that only its disk had",
               null));
     }
     boolean isStranger =
@@ -78,7 +78,7 @@ public final class MembershipCheck {
     if (isStranger) {
       String remedy =
           page.live(me.name()).isPresent()
-              ? "a member of this name is known with another disk: if that disk is lost, retire it (./grapevine cluster retire "
+              ? "a member with this name already exists with a different disk: if that disk " + "is lost, retire it (./grapevine cluster retire "
                   + me.name()
                   + "), then start this one on an empty directory with --join"
               : "start it on an empty directory with --join";

@@ -14,23 +14,23 @@ record MembershipErrors(PeerLinks peers) {
     String name = holder.id().name();
     if (holder.state() == Member.State.FENCED) {
       answer.refuse(
-          503, "RETIREMENT_UNFINISHED", holder.id() + " is being retired: ask again in a moment");
+          503, "RETIREMENT_UNFINISHED", holder.id() + " is being retired: try again in a moment");
       return;
     }
     answer.refuse(
         409,
         "NAME_TAKEN",
         name
-            + " is a member already, with another disk ("
+            + " is already a member, with a different disk ("
             + holder.id()
-            + "): choose another --name, or, if that one is gone for good, retire it first: ./grapevine cluster retire "
+            + "): choose another --name, or, if that member is permanently lost, retire it " + "first: ./grapevine cluster retire "
             + name);
   }
 
   void unknown(ReplicaReport report, String name, MemberAdmin.Responder answer) {
     List<String> names =
         report.members().stream().filter(Member::isIn).map(member -> member.id().name()).toList();
-    answer.refuse(404, "MEMBER_UNKNOWN", "no member is called " + name + "; there are " + names);
+    answer.refuse(404, "MEMBER_UNKNOWN", "no member is called " + name + "; the members are " + names);
   }
 
   void lastActive(String name, MemberAdmin.Responder answer) {
@@ -38,7 +38,7 @@ record MembershipErrors(PeerLinks peers) {
         409,
         "LAST_MEMBER",
         name
-            + " is the last active member: nobody else could take a call. Add another first (--join); to end the cluster stop it");
+            + " is the last active member: no other member could take calls. Add a member " + "first (--join), or stop this one to shut down the cluster");
   }
 
   /**
@@ -48,13 +48,13 @@ record MembershipErrors(PeerLinks peers) {
   void noMajority(ReplicaReport report, MemberAdmin.Responder answer) {
     List<Member> in = report.members().stream().filter(Member::isIn).toList();
     String what =
-        "more than half of the members must agree, and cannot be reached or have not met yet; orders, reading and cancelling go on. ";
+        "more than half of the members must agree, but too few are reachable or they " + "have not all connected yet; placing, reading and cancelling orders still " + "work. ";
     String remedy =
         in.size() <= 2
-            ? "With two members both are needed. If the other is gone for good, make a new cluster of this one's data: ./grapevine backup, then ./grapevine restore (docs/operations/backup.md)"
-            : "Start those that are down ("
+            ? "With two members, both are needed. If the other member is permanently lost, " + "create a new cluster from this member's data: ./grapevine backup, then " + "./grapevine restore (docs/operations/backup.md)"
+            : "Start the members that are down ("
                 + String.join(", ", silent(in, report.member()))
-                + "), then ask again; if most are gone for good: ./grapevine backup, then ./grapevine restore (docs/operations/backup.md)";
+                + "), then try again; if most members are permanently lost: ./grapevine backup," + " then ./grapevine restore (docs/operations/backup.md)";
     answer.refuse(503, "NO_MAJORITY", what + remedy);
   }
 
@@ -71,9 +71,9 @@ record MembershipErrors(PeerLinks peers) {
       answer.refuse(
           503,
           "MEMBER_SILENT",
-          "nobody can join while "
+          "no member can join while "
               + String.join(", ", silent)
-              + " cannot be heard: start it, or retire it if it is gone for good: ./grapevine cluster retire");
+              + " is unreachable: start it, or retire it if it is permanently lost: " + "./grapevine cluster retire");
     }
     return silent.isEmpty();
   }
@@ -88,7 +88,7 @@ record MembershipErrors(PeerLinks peers) {
             .filter(member -> member.id().equals(id) && member.state() == Member.State.FENCED)
             .findFirst();
     if (fenced.isEmpty()) {
-      return id + " is not fenced yet: ask again, which cannot do it twice";
+      return id + " is not fenced yet: it is safe to repeat the request";
     }
     List<String> missing =
         report.members().stream()
@@ -99,9 +99,9 @@ record MembershipErrors(PeerLinks peers) {
             .map(MemberId::name)
             .toList();
     return id
-        + " is fenced: nobody listens to it any more. It is retired as soon as everybody has said what they hold of it; "
+        + " is fenced: the other members ignore it. It will be retired when every " + "member has reported which of its records they hold; "
         + missing
-        + " have not. Start them; if they are dead too, retire them as well";
+        + " have not reported yet. Start them; if they are dead too, retire them as well";
   }
 
   private List<String> silent(List<Member> in, MemberId me) {

@@ -98,14 +98,13 @@ public final class UpdateResubmission {
         return false;
       } else {
         LOG.error(
-            "the update of record {} was not accepted. It and all later ones stay in {}. Restart"
-                + " this replica manager to try again. No erasure reaches that directory",
+            "the update of record {} was not accepted. It and all later ones stay in {}. " + "Restart this replica manager to try again. Erasures do not remove data from " + "that directory",
             records.element().dot(),
             directory);
       }
     } catch (BeyondRepairException | DatabaseRefusedException e) {
       LOG.error(
-          "cannot read the updates that only {} had; they stay in {}, which no erasure reaches. Delete it when you need it no more",
+          "cannot read the updates that only {} had; they stay in {}, where erasures do" + " not remove data. Delete that directory when you no longer need it",
           old,
           directory,
           e);
@@ -131,7 +130,7 @@ public final class UpdateResubmission {
     Update update = states.newest(state -> forgotten.toResubmit(record, state));
     Outcome outcome = updates.submit(update).map(ReplicaReply::outcome).orElse(Outcome.BUSY);
     if (outcome == Outcome.CONFLICT) {
-      LOG.warn("{} is skipped: its key was used again for another request", record.dot());
+      LOG.warn("skipped record {}: its idempotency key was reused for a different request", record.dot());
     }
     return outcome == Outcome.DONE || outcome == Outcome.CONFLICT;
   }

@@ -11,37 +11,35 @@ public final class ProviderOptions {
       names = "--providers",
       paramLabel = "MODE",
       description =
-          "external APIs for postcodes, restaurants and hygiene ratings: offline (only postcodes, and only if the cluster's settings say so), auto (they are"
-              + " asked, else what is built in) or live (nothing built in is shown; default:"
-              + " ${DEFAULT-VALUE})")
+          "external APIs for postcodes, restaurants and hygiene ratings: offline (only " + "postcodes, and only if the cluster's settings say so), auto (use the APIs, " + "and fall back to built-in data) or live (never show built-in data; default: " + "${DEFAULT-VALUE})")
   private String mode = "offline";
 
   @Option(
       names = "--postcodes-url",
       paramLabel = "URL",
       defaultValue = "${env:GRAPEVINE_POSTCODES_URL:-" + ProviderSettings.POSTCODES_URL + "}",
-      description = "where postcodes.io is (default: ${DEFAULT-VALUE})")
+      description = "the base URL of postcodes.io (default: ${DEFAULT-VALUE})")
   private String postcodesUrl;
 
   @Option(
       names = "--overpass-url",
       paramLabel = "URL",
       defaultValue = "${env:GRAPEVINE_OVERPASS_URL:-" + ProviderSettings.OVERPASS_URL + "}",
-      description = "an Overpass interpreter, its whole address (default: ${DEFAULT-VALUE})")
+      description = "the full URL of an Overpass interpreter (default: ${DEFAULT-VALUE})")
   private String overpassUrl;
 
   @Option(
       names = "--fsa-url",
       paramLabel = "URL",
       defaultValue = "${env:GRAPEVINE_FSA_URL:-" + ProviderSettings.FSA_URL + "}",
-      description = "where the FSA's hygiene ratings are (default: ${DEFAULT-VALUE})")
+      description = "the base URL of the FSA's hygiene ratings API (default: ${DEFAULT-VALUE})")
   private String fsaUrl;
 
   @Option(
       names = "--contact",
       paramLabel = "ADDRESS",
       defaultValue = "${env:GRAPEVINE_CONTACT:-" + Option.NULL_VALUE + "}",
-      description = "an e-mail address or URL of yours, told to the external APIs")
+      description = "your e-mail address or URL, which is sent to the external APIs")
   private String contact;
 
   /** Throws {@link IllegalArgumentException} with a message for the operator. */
@@ -61,7 +59,7 @@ public final class ProviderOptions {
       case "live" -> ProviderMode.LIVE;
       default ->
           throw new IllegalArgumentException(
-              "--providers is offline, auto or live, not '" + mode + "'");
+              "--providers must be offline, auto or live, not '" + mode + "'");
     };
   }
 }

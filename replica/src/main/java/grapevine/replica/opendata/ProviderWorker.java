@@ -103,7 +103,7 @@ public final class ProviderWorker {
       }
       return isAllRead && schedule.size() == 0 ? IDLE_PAUSE : PAUSE;
     } catch (RuntimeException e) {
-      LOG.error("nothing is asked of {} for now: check the disk", source.provider(), e);
+      LOG.error("cannot fetch data from {} at the moment: check the disk", source.provider(), e);
       return IDLE_PAUSE;
     }
   }
@@ -158,7 +158,7 @@ public final class ProviderWorker {
   }
 
   private void silence(Backoff silence, long now) throws InterruptedException {
-    LOG.warn("{} wants not to be asked for {} ms", silence.provider(), silence.millis());
+    LOG.warn("{} is rate limiting this cluster: pausing requests for {} ms", silence.provider(), silence.millis());
     make(new ProviderSilenced(silence.provider(), now + silence.millis()), Token.EMPTY);
   }
 
@@ -176,7 +176,7 @@ public final class ProviderWorker {
       }
       Optional<UpdateReply> made = make(fact, before);
       if (made.isEmpty()) {
-        LOG.info("what {} said is not kept for now: an update was refused", source.provider());
+        LOG.info("the data from {} was not stored, because an update was refused", source.provider());
         return false;
       }
       before = new Token(VectorTimestamp.of(made.get().dot()), List.of(), made.get().lamport());

@@ -22,7 +22,7 @@ public final class OutboxMetrics {
             ending,
             metrics.counter(
                 "grapevine.actions",
-                "tries of actions that this member has made",
+                "attempts at outbox actions that this member has made",
                 "kind",
                 label(kind),
                 "ending",
@@ -32,7 +32,7 @@ public final class OutboxMetrics {
     }
     metrics.gauge(
         "grapevine.actions.overdue.seconds",
-        "for how long the oldest action that nobody has taken is due",
+        "how long the oldest action that no member has taken is overdue",
         () -> overdueMillis / 1e3);
   }
 

@@ -52,7 +52,7 @@ public final class PhotoFiles {
   /** Empty if the file is missing, damaged or unreadable. */
   Optional<byte[]> read(String hash) {
     Path file = file(hash);
-    String finding = "its bytes do not have its hash";
+    String finding = "its content does not match its hash";
     try (InputStream in = Files.newInputStream(file)) {
       byte[] blob = in.readNBytes(PhotoBlob.BYTES_MAX + 1);
       if (PhotoBlob.hash(blob).equals(hash)) {
@@ -127,7 +127,7 @@ public final class PhotoFiles {
 
   private Path file(String hash) {
     if (!PhotoBlob.isHash(hash)) {
-      throw new IllegalArgumentException("this is not a hash");
+      throw new IllegalArgumentException("this is not a valid photo hash");
     }
     return directory.resolve(hash.substring(0, 2)).resolve(hash);
   }

@@ -57,7 +57,7 @@ public record PhotoHandOver(
       } catch (IOException | RuntimeException e) {
         failure = String.valueOf(e.getMessage());
       } catch (InterruptedException e) {
-        failure = "this replica manager stops";
+        failure = "this replica manager is stopping";
         Thread.currentThread().interrupt();
       }
       isOver = true;

@@ -67,7 +67,7 @@ public final class PhotoSweep {
         DurableFiles.write(notesFile, Json.bytes(new SweepState(folder, unused)));
       }
     } catch (IOException e) {
-      LOG.warn("the photos cannot be swept: {}; check the disk", e.toString());
+      LOG.warn("cannot check the photos or delete unused ones: {}; check the disk", e.toString());
     }
   }
 
@@ -96,7 +96,7 @@ public final class PhotoSweep {
         folder = Math.floorMod(notes.folder(), PhotoFiles.FOLDERS);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("{} cannot be read, so the counting begins anew: {}", notesFile, e.toString());
+      LOG.warn("cannot read {}, so the waiting time before unused photos are deleted starts again: {}", notesFile, e.toString());
     }
   }
 }

@@ -20,9 +20,9 @@ public final class ReplicaFailure extends RuntimeException {
   public static ReplicaFailure noRoom(Path data) {
     return new ReplicaFailure(
         ExitCode.STORAGE_FAILED,
-        "there is no room for "
+        "there is not enough disk space for "
             + data
-            + ", or its owner's quota is used up: free some, or enlarge it, then start again",
+            + ", or its owner's quota is used up: free some space, or enlarge the disk or " + "quota, then restart",
         null);
   }
 

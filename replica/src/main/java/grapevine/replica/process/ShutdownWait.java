@@ -19,7 +19,7 @@ public final class ShutdownWait {
     try {
       thread.join(WAIT_MILLIS);
       if (thread.isAlive()) {
-        LOG.warn("{} has not ended within {} ms and is left behind", thread.getName(), WAIT_MILLIS);
+        LOG.warn("{} did not stop within {} ms and was abandoned", thread.getName(), WAIT_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -29,7 +29,7 @@ public final class ShutdownWait {
   public static void await(ExecutorService executor) {
     try {
       if (!executor.awaitTermination(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("a task has not ended within {} ms and is left behind", WAIT_MILLIS);
+        LOG.warn("a task did not stop within {} ms and was abandoned", WAIT_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -148,8 +148,7 @@ final class CallLimiter {
     if (failure == FailureReason.REFUSED && limits.stopsWhenRefused() && !isStopped) {
       isStopped = true;
       LOG.error(
-          "{} refuses us: nothing more is sent to it. See what it wants (often a --contact), then"
-              + " start again",
+          "{} rejects this process's requests, so no more are sent. Check the " + "provider's usage policy (it often requires --contact), then restart",
           provider);
     }
   }

@@ -46,7 +46,7 @@ public record ProviderSettings(
     requireUrl("--fsa-url", fsa);
     if (contact.filter(text -> !CONTACT.matcher(text).matches()).isPresent()) {
       throw new IllegalArgumentException(
-          "--contact is an address or URL of 3 to 100 characters without spaces or brackets");
+          "--contact must be an address or URL of 3 to 100 characters without spaces or brackets");
     }
   }
 
@@ -67,7 +67,7 @@ public record ProviderSettings(
       return url;
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          option + " is http:// or https://, a host and a path, not '" + text + "'", e);
+          option + " must consist of http:// or https://, a host and a path, not '" + text + "'", e);
     }
   }
 
@@ -86,7 +86,7 @@ public record ProviderSettings(
         || url.getRawQuery() != null
         || url.getRawFragment() != null) {
       throw new IllegalArgumentException(
-          option + " is http:// or https://, a host and a path, not '" + url + "'");
+          option + " must consist of http:// or https://, a host and a path, not '" + url + "'");
     }
   }
 }

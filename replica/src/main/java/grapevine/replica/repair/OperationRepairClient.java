@@ -70,7 +70,7 @@ public final class OperationRepairClient {
             : Optional.empty();
       }
     } catch (IOException | MalformedMessageException e) {
-      LOG.warn("{} cannot be asked for operation {}: {}", peer, callId, e.toString());
+      LOG.warn("cannot ask {} for operation {}: {}", peer, callId, e.toString());
       return Optional.empty();
     }
   }

@@ -91,7 +91,7 @@ public final class ScrubJob {
         restPeriods = findings.isRoundOver() ? REST_ROWS / rowsAtOnce : 0;
       }
     } catch (RuntimeException e) {
-      LOG.error("rows could not be read again: check the disk", e);
+      LOG.error("cannot read the rows to check them for damage: check the disk", e);
       restPeriods = 1;
     }
   }
@@ -102,7 +102,7 @@ public final class ScrubJob {
     if (findings.log().isPresent() && !database.isLogDamaged()) {
       metrics.damaged(true);
       LOG.error(
-          "the log on the disk is damaged: {}; it is written anew from memory. Check the disk",
+          "the log on the disk is damaged: {}; it will be rewritten from memory. Check the disk",
           findings.log().get());
       database.logIsDamaged();
     }
@@ -130,10 +130,10 @@ public final class ScrubJob {
     }
     boolean isMended = repair.isPresent() && database.repair(repair.get());
     if (isMended) {
-      LOG.info("{} is being mended", damaged);
+      LOG.info("{} is being repaired", damaged);
     } else if (isNew) {
       LOG.error(
-          "{} cannot be mended now: no peer has told what it was; tried again later", damaged);
+          "{} cannot be repaired yet: no peer has sent a usable copy; will retry later", damaged);
     }
     if (known.size() < KNOWN_MAX || known.containsKey(damaged.id())) {
       known.put(damaged.id(), isMended ? clock.nanos() : null);

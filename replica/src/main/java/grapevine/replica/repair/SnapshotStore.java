@@ -130,9 +130,9 @@ public final class SnapshotStore {
       throw new NoSpaceException(
           "a snapshot needs "
               + needed
-              + " free bytes beside the database, and there are "
+              + " bytes of free disk space, but there are only "
               + free
-              + ": make room, or ask another replica manager");
+              + ": free some space, or ask another replica manager");
     }
     makeRoom(KEPT_MAX - 1);
     Path file = directory.resolve("snapshot-" + ++number + ".db");
@@ -143,7 +143,7 @@ public final class SnapshotStore {
       Files.deleteIfExists(file);
       if (DiskFullCheck.isMissingFor(e) || DiskFullCheck.isMissingIn(directory, BUFFER_BYTES)) {
         throw new NoSpaceException(
-            "there was not enough room for a snapshot: make some, or ask another replica manager");
+            "there was not enough disk space for a snapshot: free some space, or ask " + "another replica manager");
       }
       throw e;
     }

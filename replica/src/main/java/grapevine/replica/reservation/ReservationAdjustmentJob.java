@@ -58,7 +58,7 @@ public final class ReservationAdjustmentJob {
         }
       }
     } catch (RuntimeException e) {
-      LOG.error("orders give nothing back here for now: check the disk", e);
+      LOG.error("cannot update the reservations of orders (stock, vouchers and slots) at the " + "moment: check the disk", e);
     }
   }
 }

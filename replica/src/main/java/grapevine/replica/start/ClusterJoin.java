@@ -86,7 +86,7 @@ public final class ClusterJoin {
     try {
       DurableFiles.write(data.resolve(RETIRED), Long.toHexString(me.incarnation()));
     } catch (IOException e) {
-      LOG.warn("the next start will not know that the others go on without {}", me, e);
+      LOG.warn("cannot record for the next start that the other members have removed {}", me, e);
     }
   }
 
@@ -100,7 +100,7 @@ public final class ClusterJoin {
     leaveOldBehind();
     boolean hasDatabase = hasDatabase();
     if (hasDatabase && !configuration.membership().join().isEmpty()) {
-      LOG.info("{} is a member already: --join is not needed any more", configuration.name());
+      LOG.info("{} is already a member: --join is no longer needed", configuration.name());
     }
     boolean isWanted =
         Files.exists(data.resolve(WANTED)) || !configuration.membership().join().isEmpty();
@@ -118,7 +118,7 @@ public final class ClusterJoin {
     }
     MemberId old = member(Files.readString(marker));
     MemberId me = incarnation();
-    LOG.warn("{} was retired by the others: it comes back as {}", old, me);
+    LOG.warn("{} was retired by the other members: it rejoins as {}", old, me);
     RetiredMemberFiles.moveAside(configuration.data(), old);
     Files.delete(marker);
   }
@@ -152,21 +152,21 @@ public final class ClusterJoin {
             return;
           }
         } catch (MemberClient.RetiredException e) {
-          LOG.warn("{} was given up by the others before it was in: it joins as another", me);
+          LOG.warn("{} was retired before it had finished joining: it joins as a new incarnation", me);
           Files.delete(configuration.data().resolve(WANTED));
           me = incarnation();
         }
       }
       if (System.nanoTime() - saidNanos >= PROGRESS_NANOS) {
         saidNanos = System.nanoTime();
-        LOG.info("{} is not in yet: {}", me, problems);
+        LOG.info("{} has not joined yet: {}", me, problems);
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     } while (System.nanoTime() - deadlineNanos < 0);
     if (isNoRoom) {
       throw ReplicaFailure.noRoom(configuration.data());
     }
-    throw notJoined("nobody has let it in within " + patience.toSeconds() + " s: " + problems);
+    throw notJoined("no member accepted the request to join within " + patience.toSeconds() + " s: " + problems);
   }
 
   private void requireReachable() {
@@ -174,7 +174,7 @@ public final class ClusterJoin {
       throw notJoined("no other member is known: name one with --join URL");
     }
     if (PeerAddresses.isWildcard(advertised)) {
-      throw notJoined("the others have to know where it is: name it with --advertise HOST:PORT");
+      throw notJoined("the other members need this member's address: set it with --advertise HOST:PORT");
     }
   }
 
@@ -196,7 +196,7 @@ public final class ClusterJoin {
               candidate, me.name(), Long.toHexString(me.incarnation()), advertised.toString());
       new AddressBook(configuration.data()).keep(addresses(agreed, candidate));
       install(candidate, me);
-      LOG.info("{} has joined by the snapshot of {}", me, agreed.name());
+      LOG.info("{} has joined, using a snapshot from {}", me, agreed.name());
       return true;
     } catch (MemberClient.RetiredException e) {
       throw e;
@@ -236,9 +236,9 @@ public final class ClusterJoin {
     return new ReplicaFailure(
         ExitCode.NOT_JOINED,
         configuration.name()
-            + " is no member: "
+            + " could not join the cluster: "
             + reason
-            + "; started again with the same command it goes on where it is",
+            + "; run the same command again to continue joining",
         null);
   }
 
@@ -255,7 +255,7 @@ public final class ClusterJoin {
     public void at(long done, long total) {
       if (System.nanoTime() - saidNanos >= PROGRESS_NANOS) {
         saidNanos = System.nanoTime();
-        LOG.info("{} has {} of {} MiB of the snapshot", me, done >> 20, total >> 20);
+        LOG.info("{} has downloaded {} of {} MiB of the snapshot", me, done >> 20, total >> 20);
       }
     }
   }

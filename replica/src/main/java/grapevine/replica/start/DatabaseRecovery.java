@@ -60,7 +60,7 @@ public record DatabaseRecovery(
     try {
       Files.writeString(data.resolve(WANTED), failure.exitCode() + ": " + failure.getMessage());
     } catch (IOException e) {
-      LOG.warn("cannot note for the next start that a snapshot is needed", e);
+      LOG.warn("cannot record for the next start that a snapshot is needed", e);
     }
   }
 
@@ -112,7 +112,7 @@ public record DatabaseRecovery(
           e,
           new ReplicaFailure(
               ExitCode.STORAGE_FAILED,
-              "cannot work in " + configuration.data() + ": " + e.getMessage() + "; check the disk",
+              "cannot use the data directory " + configuration.data() + ": " + e.getMessage() + "; check the disk",
               e));
     }
   }
@@ -150,7 +150,7 @@ public record DatabaseRecovery(
     try (SalvagedDatabase salvage = SalvagedDatabase.read(configuration.data())) {
       String from = installFromAny(salvage);
       Files.deleteIfExists(configuration.data().resolve(WANTED));
-      LOG.info("{} is mended from the snapshot of {}", configuration.name(), from);
+      LOG.info("{} was repaired from the snapshot of {}", configuration.name(), from);
     } finally {
       Files.deleteIfExists(configuration.data().resolve(DOWNLOAD));
     }
@@ -191,7 +191,7 @@ public record DatabaseRecovery(
 
     NoSnapshotException(Map<String, String> problems) {
       super(
-          "no peer gave a snapshot that can be used ("
+          "no peer provided a usable snapshot ("
               + (problems.isEmpty() ? "there is no peer" : problems)
               + ")");
     }

@@ -53,7 +53,7 @@ public final class ReplicaMetrics implements WriteListener {
     updates = byOutcome(metrics, "update");
     queries = byOutcome(metrics, "query");
     forced = byOutcome(metrics, "forced");
-    String dropped = "calls not done because there was too much to do";
+    String dropped = "calls dropped because of overload";
     busy = metrics.counter("grapevine.calls.dropped", dropped, "reason", "busy");
     late = metrics.counter("grapevine.calls.dropped", dropped, "reason", "late");
     queueWait =
@@ -65,21 +65,21 @@ public final class ReplicaMetrics implements WriteListener {
     readerWait =
         metrics.timer(
             "grapevine.reader.wait", "how long the oldest query of a batch waited for a reader");
-    commit = metrics.timer("grapevine.commit", "writing and syncing one commit");
+    commit = metrics.timer("grapevine.commit", "time to write and sync one commit");
     commitRecords = metrics.sizes("grapevine.commit.records", "records appended in one commit");
-    tableWrite = metrics.timer("grapevine.table.write", "writing the tables behind the log");
+    tableWrite = metrics.timer("grapevine.table.write", "time to write a batch of changes to the tables");
     tableRows = metrics.counter("grapevine.table.rows", "rows written to the tables");
-    scrubbed = metrics.counter("grapevine.scrubbed.rows", "rows read again to verify them");
+    scrubbed = metrics.counter("grapevine.scrubbed.rows", "rows checked for damage");
     String damaged = "rows found damaged";
     damagedOperations = metrics.counter("grapevine.damaged.rows", damaged, "table", "operation");
     damagedLogs = metrics.counter("grapevine.damaged.rows", damaged, "table", "log");
-    String repaired = "damaged rows that were replaced; of the log all at once";
+    String repaired = "damaged rows that were replaced; a rewrite of the log counts as one";
     repairedOperations = metrics.counter("grapevine.repaired.rows", repaired, "table", "operation");
     repairedLogs = metrics.counter("grapevine.repaired.rows", repaired, "table", "log");
     gossipSent = new GossipCounters(metrics, "sent");
     gossipReceived = new GossipCounters(metrics, "received");
     diverged =
-        metrics.counter("grapevine.diverged", "peers seen in another state after the same records");
+        metrics.counter("grapevine.diverged", "peers that reached a different state from the same records");
     proposed =
         metrics.counter(
             "grapevine.forced.proposals", "commands proposed here for the forced sequence");
@@ -92,7 +92,7 @@ public final class ReplicaMetrics implements WriteListener {
     GossipCounters(ProcessMetrics metrics, String direction) {
       this(
           metrics.counter("grapevine.gossip.messages", "gossip", "direction", direction),
-          metrics.counter("grapevine.gossip.records", "records in it", "direction", direction));
+          metrics.counter("grapevine.gossip.records", "records in gossip messages", "direction", direction));
     }
 
     void count(Gossip gossip) {

@@ -39,7 +39,7 @@ public final class ReportedStatus {
     synchronized (this) {
       ordered = status;
     }
-    LOG.info("status ordered by the operator: {}", status.map(Enum::name).orElse("AUTO"));
+    LOG.info("status set by the operator: {}", status.map(Enum::name).orElse("AUTO"));
     settle();
   }
 

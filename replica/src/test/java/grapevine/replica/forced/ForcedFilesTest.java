@@ -164,7 +164,7 @@ class ForcedFilesTest {
       assertThatThrownBy(() -> other.open(List.of(reborn), member.directory()))
           .hasMessageContaining("is the forced log of rm1.a1, not of rm1.b1");
       assertThatThrownBy(() -> member.open(group.founders, root.resolve("empty")))
-          .hasMessageContaining("can only come back as new");
+          .hasMessageContaining("can only rejoin as a new member");
     }
   }
 }

@@ -184,6 +184,6 @@ class LogRepairTest {
     Files.delete(vote);
     assertThatThrownBy(() -> mend(whole, last().index()))
         .isInstanceOf(DamagedLogException.class)
-        .hasMessageContaining("voted");
+        .hasMessageContaining("Raft vote");
   }
 }

@@ -22,6 +22,7 @@ main() {
   SOURCE_DATE_EPOCH=$(git -C "$root" log -1 --format=%ct 2>/dev/null || date -d "$timestamp" +%s)
   export SOURCE_DATE_EPOCH
   copy_files
+  add_gallery
   pack_tar
   pack_deb
 }
@@ -50,6 +51,15 @@ copy_files() {
   # Maven makes it only when it is online.
   cp "$out/bom.json" "$tree" || echo "package.sh: the packages lack the list of libraries (bom.json)" >&2
 }
+
+# The front end serves the gallery, but does not depend on the simulator that generates it.
+add_gallery() (
+  local bin=${JAVA_HOME:+$JAVA_HOME/bin/} LC_ALL=C
+  rm -rf "$out/web"
+  cd "$out"
+  "${bin}java" -cp "$tree/lib/simulator/target/grapevine-simulator.jar" grapevine.simulator.gallery.Gallery "$root/docs/protocol.md" web/gallery
+  "${bin}jar" --update --date="$timestamp" --file="$tree/lib/frontend/target/grapevine-frontend.jar" web/gallery/*
+)
 
 pack_tar() {
   tar --directory="$out" --create --sort=name --owner=0 --group=0 --numeric-owner --mode=u+w,go-w --mtime="@$SOURCE_DATE_EPOCH" \

@@ -34,7 +34,6 @@
       <resource><directory>src/main/resources</directory></resource>
       <!-- Served as /openapi.json. -->
       <resource><directory>../docs</directory><includes><include>openapi.yaml</include></includes></resource>
-      <resource><directory>../docs/gallery</directory><targetPath>web/gallery</targetPath></resource>
     </resources>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>

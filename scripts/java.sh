@@ -58,7 +58,7 @@ is_stale() {
     [ -e "$root/pom.xml" ] || continue
     case $stale in
       launcher) newer=$(find "$root/launcher/src/main" -newer "$stale_jar") ;;
-      *) newer=$(find "$root"/pom.xml "$root"/*/pom.xml "$root"/*/src/main "$root"/docs/openapi.yaml "$root"/docs/gallery -newer "$stale_jar") ;;
+      *) newer=$(find "$root"/pom.xml "$root"/*/pom.xml "$root"/*/src/main "$root"/docs/openapi.yaml "$root"/docs/protocol.md -newer "$stale_jar") ;;
     esac
     [ -z "$newer" ] || return 0
   done

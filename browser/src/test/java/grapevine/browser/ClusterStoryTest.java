@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.simulator.gallery.Gallery;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,7 +181,9 @@ class ClusterStoryTest {
   }
 
   @Test
-  void a_page_of_the_gallery_plays_its_scenarios() {
+  void a_page_of_the_gallery_plays_its_scenarios() throws IOException {
+    // Maven builds the front end without the gallery, so this test puts it on the class path.
+    Gallery.main(new String[] {"../docs/protocol.md", "target/test-classes/web/gallery"});
     try (Browser browser = open("/gallery/r7.html")) {
       browser.await(".diagram .message");
       long first = place(browser);

@@ -127,10 +127,6 @@ export class Player {
 
 /** Shows the diagrams that stand in a page as JSON, each in front of its data. */
 export function showAll() {
-  // A front end serves the gallery without the docs around it.
-  if (location.pathname.startsWith('/gallery/')) {
-    document.querySelectorAll('.of-docs').forEach(it => it.remove());
-  }
   const all = document.querySelectorAll('script[type="application/json"]');
   all[0]?.before(legend());
   for (const data of all) {

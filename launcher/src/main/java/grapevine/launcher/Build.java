@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -49,6 +50,11 @@ import org.w3c.dom.NodeList;
  */
 public final class Build {
   private static final String LAUNCHER = "launcher";
+  private static final String FRONT_END = "frontend";
+  private static final String SIMULATOR = "simulator";
+  private static final String GALLERY = "target/gallery";
+  private static final String GALLERY_LOG = "target/gallery.log";
+  private static final String GALLERY_MAIN = "grapevine.simulator.gallery.Gallery";
   private static final String CLASS_PATH = "target/class-path.txt";
   private static final long DOWNLOAD_REPORT_NANOS = 5_000_000_000L;
 
@@ -78,15 +84,27 @@ public final class Build {
     Path target = Files.createDirectories(root.resolve("target"));
     try (FileOutputStream lock = new FileOutputStream(target.resolve("build.lock").toFile())) {
       lock.getChannel().lock();
-      if (!findLibraries(parts.stream().filter(part -> !part.equals(LAUNCHER)).toList())) {
+      Set<String> withLibraries = new LinkedHashSet<>(parts);
+      withLibraries.remove(LAUNCHER);
+      if (parts.contains(FRONT_END)) {
+        withLibraries.add(SIMULATOR);
+      }
+      if (!findLibraries(withLibraries)) {
         return false;
       }
+      // The compiler uses one core, so the gallery is built on a second one meanwhile.
+      FutureTask<Boolean> gallery =
+          new FutureTask<>(() -> parts.contains(FRONT_END) && new Build(root).buildGallery());
+      new Thread(gallery, "gallery").start();
       Path classes = target.resolve("compiled");
-      for (Path old : files(classes)) {
-        Files.delete(old);
-      }
-      if (!compile(parts, Files.createDirectories(classes))) {
+      boolean isCompiled = compile(parts, emptied(classes));
+      boolean hasGallery = gallery.get();
+      if (!isCompiled) {
         return false;
+      }
+      // A cluster runs without the gallery, so a scenario that fails must not stop the build.
+      if (parts.contains(FRONT_END) && !hasGallery) {
+        System.err.println("grapevine: the gallery could not be built; see " + root.resolve(GALLERY_LOG));
       }
       for (String part : parts) {
         pack(part, classes);
@@ -96,7 +114,7 @@ public final class Build {
   }
 
   /** Asks Maven again only if a pom has changed, or a library is gone. */
-  private boolean findLibraries(List<String> parts) throws Exception {
+  private boolean findLibraries(Set<String> parts) throws Exception {
     long pomsChanged =
         Stream.concat(Stream.of(root.toFile()), Stream.of(root.toFile().listFiles()))
             .mapToLong(folder -> new File(folder, "pom.xml").lastModified())
@@ -158,7 +176,48 @@ public final class Build {
     if (!parts.equals(List.of(LAUNCHER))) {
       System.err.println("  compiling " + String.join(", ", modules));
     }
-    String path = String.join(File.pathSeparator, classPath);
+    return javac(classes, String.join(File.pathSeparator, classPath), sources);
+  }
+
+  /**
+   * Plays the simulator's scenarios to generate the pages that the front end serves at /gallery. To
+   * save time, javac gets only the generator's source file, and finds the other classes that it needs.
+   */
+  private boolean buildGallery() throws IOException, InterruptedException {
+    Path classes = emptied(root.resolve("target/gallery-classes"));
+    StringJoiner classPath = new StringJoiner(File.pathSeparator).add(classes.toString());
+    libraries(SIMULATOR).forEach(jar -> classPath.add(jar.toString()));
+    for (String module : modules(SIMULATOR)) {
+      classPath.add(root.resolve(module + "/src/main/java").toString());
+      classPath.add(root.resolve(module + "/src/main/resources").toString());
+    }
+    Path pages = emptied(root.resolve(GALLERY));
+    Path source = root.resolve(SIMULATOR + "/src/main/java/" + GALLERY_MAIN.replace('.', '/') + ".java");
+    boolean isBuilt =
+        javac(classes, classPath.toString(), List.of("-proc:none", source.toString()))
+            && runGallery(classPath.toString(), pages);
+    Files.writeString(root.resolve(GALLERY_LOG), output.toString());
+    return isBuilt;
+  }
+
+  private boolean runGallery(String classPath, Path pages) throws IOException, InterruptedException {
+    Process generator =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                GALLERY_MAIN,
+                root.resolve("docs/protocol.md").toString(),
+                pages.toString())
+            .redirectErrorStream(true)
+            .start();
+    generator.inputReader(StandardCharsets.UTF_8).transferTo(output);
+    return generator.waitFor() == 0;
+  }
+
+  private boolean javac(Path classes, String path, List<String> moreArguments) {
     // The same code as Maven's build makes: see pom.xml. JMH has an annotation processor.
     List<String> arguments =
         new ArrayList<>(List.of("-g", "-encoding", "UTF-8", "-XDstringConcat=inline", "-nowarn"));
@@ -166,7 +225,7 @@ public final class Build {
     if (Runtime.version().feature() > 17) {
       arguments.addAll(List.of("--release", "17"));
     }
-    arguments.addAll(sources);
+    arguments.addAll(moreArguments);
     PrintWriter log = new PrintWriter(output);
     return ToolProvider.findFirst("javac")
             .orElseThrow()
@@ -224,6 +283,9 @@ public final class Build {
             Path.of(text(more.item(i), "targetPath"), file).toString());
       }
     }
+    if (part.equals(FRONT_END)) {
+      add(content, root.resolve(GALLERY), "web/gallery");
+    }
     return content;
   }
 
@@ -268,6 +330,13 @@ public final class Build {
 
   private static String text(Node node, String path) throws Exception {
     return XPathFactory.newInstance().newXPath().evaluate(path, node);
+  }
+
+  private static Path emptied(Path folder) throws IOException {
+    for (Path old : files(folder)) {
+      Files.delete(old);
+    }
+    return Files.createDirectories(folder);
   }
 
   private static List<Path> files(Path folder) throws IOException {

@@ -34,12 +34,12 @@ class BuildTest {
         """
         <project><parent><version>7.0</version></parent><mainClass>grapevine.app.App</mainClass>
           <resource><directory>../docs</directory><includes><include>a.yaml</include></includes></resource>
-          <resource><directory>../docs/gallery</directory><targetPath>web</targetPath></resource>
+          <resource><directory>../docs/pages</directory><targetPath>web</targetPath></resource>
         </project>
         """);
     for (String file :
         List.of(
-            "docs/a.yaml", "docs/other", "docs/gallery/b.html", "base/src/main/resources/same")) {
+            "docs/a.yaml", "docs/other", "docs/pages/b.html", "base/src/main/resources/same")) {
       writeOld(file, file);
     }
     writeOld("app/src/main/resources/same", "the part's own");
@@ -56,8 +56,10 @@ class BuildTest {
             """
             #!/bin/sh
             echo asked >>asked
-            mkdir -p app/target base/target
-            : >base/target/class-path.txt
+            for module in app base frontend simulator; do
+              mkdir -p $module/target
+              : >$module/target/class-path.txt
+            done
             echo "$PWD/base/target/classes:$PWD/library-1.jar" >app/target/class-path.txt
             """);
     Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
@@ -118,6 +120,39 @@ class BuildTest {
     Files.writeString(root.resolve("base/pom.xml"), "<project></project>");
     build();
     assertThat(root.resolve("asked")).content().hasLineCount(2);
+  }
+
+  @Test
+  void the_jar_of_the_front_end_has_the_gallery_but_not_its_generator() throws Exception {
+    assertThat(frontEndJarWith("Files.writeString(Path.of(arguments[1], \"r1.html\"), \"\");"))
+        .containsExactly("META-INF/MANIFEST.MF", "grapevine/frontend/Main.class", "web/gallery/r1.html");
+  }
+
+  @Test
+  void the_front_end_is_built_even_if_the_gallery_fails() throws Exception {
+    writeOld("target/gallery/r1.html", "from an earlier build");
+    assertThat(frontEndJarWith("throw new IllegalStateException(\"a scenario failed\");"))
+        .containsExactly("META-INF/MANIFEST.MF", "grapevine/frontend/Main.class");
+    assertThat(root.resolve("target/gallery.log")).content().contains("a scenario failed");
+  }
+
+  private List<String> frontEndJarWith(String generator) throws Exception {
+    writeOld("frontend/pom.xml", "<project/>");
+    writeOld(
+        "frontend/src/main/java/grapevine/frontend/Main.java",
+        "package grapevine.frontend; class Main {}");
+    writeOld(
+        "simulator/src/main/java/grapevine/simulator/gallery/Gallery.java",
+        """
+        package grapevine.simulator.gallery;
+        import java.nio.file.*;
+        public class Gallery { public static void main(String[] arguments) throws Exception { %s } }
+        """
+            .formatted(generator));
+    assertThat(new Build(root).run(List.of("frontend"))).isTrue();
+    try (JarFile built = new JarFile(root.resolve("frontend/target/grapevine-frontend.jar").toFile())) {
+      return built.stream().map(JarEntry::getName).toList();
+    }
   }
 
   private boolean build() throws Exception {

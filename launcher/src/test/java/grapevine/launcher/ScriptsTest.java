@@ -75,7 +75,7 @@ class ScriptsTest {
             "common/pom.xml",
             "common/src/main/A.java",
             "docs/openapi.yaml",
-            "docs/gallery/a.html")) {
+            "docs/protocol.md")) {
       Files.createDirectories(release.root().resolve(source).getParent());
       Files.createFile(release.root().resolve(source));
     }

@@ -85,7 +85,7 @@ public final class WebPages {
     return asset(file).reply(200, request);
   }
 
-  /** The rules of the protocol as moving pictures, from docs/gallery. */
+  /** The simulator generates the gallery's pages, and the build adds them to this jar. */
   private static String pictured(ApiRequest request) {
     String file = request.capture(0);
     return "gallery/" + (file.isEmpty() ? "index.html" : file);

@@ -5,54 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.simulator.diagram.DiagramPage;
 import grapevine.simulator.scenario.Scenarios;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Builds the gallery from the scenarios, and compares it with docs/gallery. {@code
- * -Dgrapevine.scenarios.rewrite=true} writes it there instead.
- */
+/** Generates the gallery as the build does. */
 class GalleryTest {
-  private static final Path DOCS = Path.of("..", "docs");
-  private static final Path FOLDER = DOCS.resolve("gallery");
+  private static final Path PROTOCOL = Path.of("..", "docs", "protocol.md");
   private static final Pattern RULE = Pattern.compile("(?m)^### .*?R\\d+[ab]?\\b");
 
+  @TempDir private static Path folder;
   private static String protocol;
   private static List<Rule> rules;
-  private static Map<String, String> pages;
 
   @BeforeAll
   static void build() throws IOException {
-    protocol = Files.readString(DOCS.resolve("protocol.md"));
+    protocol = Files.readString(PROTOCOL);
     rules = Rule.allOf(protocol);
-    pages = new Gallery(rules).pages();
-    if (Boolean.getBoolean("grapevine.scenarios.rewrite")) {
-      Files.createDirectories(FOLDER);
-      for (Path old : files()) {
-        Files.delete(old);
-      }
-      for (Map.Entry<String, String> page : pages.entrySet()) {
-        Files.writeString(FOLDER.resolve(page.getKey()), page.getValue());
-      }
-    }
-  }
-
-  private static List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      return files.sorted().toList();
-    }
+    Gallery.main(new String[] {PROTOCOL.toString(), folder.toString()});
   }
 
   @Test
-  void each_rule_of_the_protocol_links_to_its_picture() {
+  void each_rule_of_the_protocol_has_a_scenario() {
     assertThat(rules).hasSameSizeAs(RULE.matcher(protocol).results().toList());
     assertThat(rules).allMatch(rule -> !Gallery.shownBy(rule).isEmpty(), "has a scenario");
   }
@@ -64,24 +42,16 @@ class GalleryTest {
   }
 
   @Test
-  void docs_gallery_shows_what_the_scenarios_do_now() throws IOException {
-    Map<String, String> found = new TreeMap<>();
-    for (Path file : files()) {
-      found.put(file.getFileName().toString(), Files.readString(file));
+  void the_index_links_to_a_page_with_a_diagram_for_each_rule() {
+    for (Rule rule : rules) {
+      String page = Rule.fileOf(rule.name());
+      assertThat(folder.resolve("index.html")).content().contains("href=\"" + page + "\"");
+      assertThat(folder.resolve(page)).content().contains("\"steps\":[\n{");
     }
-    assertThat(found.keySet()).isEqualTo(pages.keySet());
-    List<String> old =
-        pages.keySet().stream().filter(it -> !found.get(it).equals(pages.get(it))).toList();
-    assertThat(old).as("pages to write again, with -Dgrapevine.scenarios.rewrite=true").isEmpty();
   }
 
   @Test
   void no_page_is_larger_than_300_kilobytes() {
-    assertThat(pages)
-        .allSatisfy(
-            (file, page) ->
-                assertThat(page.getBytes(StandardCharsets.UTF_8).length)
-                    .as(file)
-                    .isLessThanOrEqualTo(DiagramPage.BYTES_MAX));
+    assertThat(folder.toFile().listFiles()).allMatch(page -> page.length() <= DiagramPage.BYTES_MAX);
   }
 }

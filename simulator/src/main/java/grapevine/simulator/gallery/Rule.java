@@ -15,20 +15,20 @@ import java.util.regex.Pattern;
  */
 record Rule(String name, String title, List<String> paragraphs, String evidence) {
   private static final Pattern HEADING =
-      Pattern.compile("### \\[(R\\d+[ab]?)\\]\\(([^)]*)\\)\\. (.*)");
+      Pattern.compile("### (R\\d+[ab]?)\\. (.*)");
 
-  /** Reads all rules. Each heading must link to its page, or the rule counts as missing. */
+  /** Reads all rules from the text of protocol.md. */
   static List<Rule> allOf(String protocol) {
     List<Rule> rules = new ArrayList<>();
     String[] parts = protocol.split("(?m)^(?=##)", -1);
     for (String part : parts) {
       Matcher heading = HEADING.matcher(part.lines().findFirst().orElse(""));
-      if (heading.matches() && heading.group(2).equals("gallery/" + fileOf(heading.group(1)))) {
+      if (heading.matches()) {
         List<String> paragraphs = List.of(part.strip().split("\\n\\n", -1));
         rules.add(
             new Rule(
                 heading.group(1),
-                heading.group(3),
+                heading.group(2),
                 paragraphs.stream().skip(1).filter(text -> !text.startsWith("`")).toList(),
                 paragraphs.get(paragraphs.size() - 1)));
       }
@@ -40,15 +40,7 @@ record Rule(String name, String title, List<String> paragraphs, String evidence)
     return name.toLowerCase(Locale.ROOT) + ".html";
   }
 
-  /** The part of a link that leads to the heading, as GitHub makes it. */
-  String anchor() {
-    return (name + ". " + title)
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^a-z0-9 -]", "")
-        .replace(' ', '-');
-  }
-
-  /** The text as HTML. Links lead to nowhere outside the docs, so only their text stays. */
+  /** The text as HTML. Links work only inside the docs, so only their text is kept. */
   String html() {
     StringBuilder html = new StringBuilder();
     for (String paragraph : paragraphs) {

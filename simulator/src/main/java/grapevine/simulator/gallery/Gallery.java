@@ -2,6 +2,9 @@ package grapevine.simulator.gallery;
 
 import grapevine.simulator.diagram.DiagramPage;
 import grapevine.simulator.scenario.Scenarios;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The pages of docs/gallery. Each rule has a page with the scenarios that begin with it. If there
- * is none, it has those that also show the rule.
+ * Generates a web page for each rule of docs/protocol.md. The page plays the scenarios that name the rule
+ * first or, if there are none, the scenarios that name it at all. The launcher's build and {@code
+ * dist/package.sh} run this program, and add the pages to the front end's jar.
  */
-final class Gallery {
+public final class Gallery {
   private static final Pattern RULES = Pattern.compile("^# (R\\d+[ab]?(?:, R\\d+[ab]?)*)[:,] ");
   private static final String LINKS =
       "<link rel=\"stylesheet\" href=\"diagram.css\">\n<script src=\"diagram.js\" defer></script>\n";
@@ -22,6 +26,15 @@ final class Gallery {
 
   Gallery(List<Rule> rules) {
     this.rules = rules;
+  }
+
+  /** The arguments are the path of protocol.md, and the folder to write the pages into. */
+  public static void main(String[] arguments) throws IOException {
+    List<Rule> rules = Rule.allOf(Files.readString(Path.of(arguments[0])));
+    Path folder = Files.createDirectories(Path.of(arguments[1]));
+    for (Map.Entry<String, String> page : new Gallery(rules).pages().entrySet()) {
+      Files.writeString(folder.resolve(page.getKey()), page.getValue());
+    }
   }
 
   /** The contents by file name. */
@@ -52,7 +65,7 @@ final class Gallery {
 
   private String index() {
     StringBuilder page = new StringBuilder(DiagramPage.head("The rules of Grapevine", LINKS));
-    page.append("<h1>The rules of Grapevine, as moving pictures</h1>\n<p>In each picture, ");
+    page.append("<h1>The rules of Grapevine, as animated diagrams</h1>\n<p>In each diagram, ");
     page.append("a line is a process, and time goes to the right. An arrow is a message.</p>\n");
     page.append("<ul>\n");
     for (Rule rule : rules) {
@@ -65,9 +78,7 @@ final class Gallery {
   private static String page(Rule rule) {
     String title = rule.name() + ". " + rule.title();
     StringBuilder page = new StringBuilder(DiagramPage.head(title, LINKS));
-    page.append("<p><a href=\"index.html\">All rules</a> <span class=\"of-docs\">· ");
-    page.append("<a href=\"../protocol.md#").append(rule.anchor());
-    page.append("\">this rule in the docs</a></span></p>\n<h1>");
+    page.append("<p><a href=\"index.html\">All rules</a></p>\n<h1>");
     page.append(DiagramPage.escaped(title)).append("</h1>\n").append(rule.html());
     List<String> shown = shownBy(rule);
     for (String name : shown) {

@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Many clients compete at once for one delivery, one name, ten portions of one dish, and the last
@@ -77,15 +78,15 @@ final class Race {
     long totalPence = price(owner);
     String delivery = order(owner);
     QuarterContest quarter = QuarterContest.prepare(owner, credential);
-    List<Racer> racers = new ArrayList<>();
+    List<Contestant> contestants = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     CountDownLatch start = new CountDownLatch(clients);
     for (int i = 0; i < clients; i++) {
       int number = i;
-      Racer racer = new Racer(calls, frontEnds, i, patience);
+      Contestant contestant = new Contestant(new Racer(calls, frontEnds, i, patience));
       Map<Prize, Call> entries = entries(i, delivery, totalPence, quarter);
-      racers.add(racer);
-      Thread thread = new Thread(() -> race(racer, number, entries, start), "racer-" + i);
+      contestants.add(contestant);
+      Thread thread = new Thread(() -> race(contestant, number, entries, start), "racer-" + i);
       threads.add(thread);
       thread.start();
     }
@@ -98,35 +99,35 @@ final class Race {
       thread.join();
     }
     progress.accept(known.get());
-    return RaceReport.of(racers, List.copyOf(wrong));
+    return RaceReport.of(contestants, List.copyOf(wrong));
   }
 
   /**
    * A client's whole race: it calls for one prize after the other, repeats the calls to see whether
    * the answers change, and counts its orders.
    */
-  private void race(Racer racer, int number, Map<Prize, Call> entries, CountDownLatch start) {
+  private void race(Contestant contestant, int number, Map<Prize, Call> entries, CountDownLatch start) {
     Prize[] prizes = Prize.values();
     try {
-      enter(racer, number, start);
+      enter(contestant, number, start);
       start.await();
       for (int i = 0; i < prizes.length; i++) {
         // An equal share of all clients begins with each.
         Prize prize = prizes[(number + i) % prizes.length];
-        racer.raceFor(prize, entries.get(prize));
+        contestant.raceFor(prize, entries.get(prize));
         known.incrementAndGet();
       }
       for (Prize prize : prizes) {
-        if (racer.answer(prize).outcome().isKnown()
-            && !racer.getsSameAnswer(prize, entries.get(prize))) {
+        if (contestant.answer(prize).outcome().isKnown()
+            && !contestant.getsSameAnswer(prize, entries.get(prize))) {
           wrong.add("client " + number + " got a different answer for " + prize + " later");
         }
       }
-      if (!QuarterContest.isHelpful(racer.answer(Prize.QUARTER).outcome())) {
+      if (!QuarterContest.isHelpful(contestant.answer(Prize.QUARTER).outcome())) {
         wrong.add("client " + number + " was not told which quarter of an hour is free");
       }
-      int due = (has(racer, Prize.PORTION) ? 1 : 0) + (has(racer, Prize.QUARTER) ? 1 : 0);
-      int orders = racer.orders().orElse(-1);
+      int due = (has(contestant, Prize.PORTION) ? 1 : 0) + (has(contestant, Prize.QUARTER) ? 1 : 0);
+      int orders = contestant.orders().orElse(-1);
       if (orders != due) {
         wrong.add("client " + number + " should have " + due + " orders, and has " + orders);
       }
@@ -137,16 +138,17 @@ final class Race {
     }
   }
 
-  private static boolean has(Racer racer, Prize prize) {
-    return racer.answer(prize).outcome().isDone();
+  private static boolean has(Contestant contestant, Prize prize) {
+    return contestant.answer(prize).outcome().isDone();
   }
 
   // A few at a time, because a front end hashes few passwords at once. A client that cannot enter
   // has no outcomes, which the report shows.
-  private void enter(Racer racer, int number, CountDownLatch start) throws InterruptedException {
+  private void enter(Contestant contestant, int number, CountDownLatch start) throws InterruptedException {
     entering.acquire();
     try {
-      racer.enterAsCourier("Racer " + run + "-" + number, patientCalls);
+      // Only couriers may claim a delivery.
+      contestant.user.enterAs("COURIER", "Racer " + run + "-" + number, UnaryOperator.identity(), patientCalls);
     } finally {
       entering.release();
       start.countDown();

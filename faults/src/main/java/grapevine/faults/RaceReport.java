@@ -35,12 +35,12 @@ record RaceReport(List<Row> rows, List<String> wrong) {
     }
   }
 
-  static RaceReport of(List<Racer> racers, List<String> wrong) {
+  static RaceReport of(List<Contestant> contestants, List<String> wrong) {
     List<Row> rows = new ArrayList<>();
     for (Prize prize : Prize.values()) {
       List<Answer> all =
-          racers.stream().map(racer -> racer.answer(prize)).filter(Objects::nonNull).toList();
-      rows.add(row(prize, all, racers.size()));
+          contestants.stream().map(contestant -> contestant.answer(prize)).filter(Objects::nonNull).toList();
+      rows.add(row(prize, all, contestants.size()));
     }
     return new RaceReport(rows, wrong);
   }

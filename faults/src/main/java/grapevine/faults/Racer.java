@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.faults.RetryingClient.Answer;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -22,7 +20,6 @@ final class Racer {
 
   private final FrontEndCalls calls;
   private final RetryingClient client;
-  private final Map<Prize, Answer> answers = new EnumMap<>(Prize.class);
   private Optional<String> guest = Optional.empty();
   private Optional<String> token = Optional.empty();
   private Optional<String> session = Optional.empty();
@@ -36,7 +33,7 @@ final class Racer {
     this.client = new RetryingClient(calls, frontEnds, first, patience);
   }
 
-  /** Gets the identity of a guest, before the race. */
+  /** Gets the identity of a guest. */
   void enter() throws InterruptedException {
     if (ask(Call.get("/v1/orders?limit=1")).outcome().isKnown() && guest.isPresent()) {
       return;
@@ -45,16 +42,10 @@ final class Racer {
   }
 
   /**
-   * Signs up as a courier and logs in, because only couriers may claim a delivery.
+   * Signs up and logs in.
    *
+   * @param allowed adds the permission that creating an account of this role needs
    * @param patient calls with a timeout that is long enough for hashing a password
-   */
-  void enterAsCourier(String name, FrontEndCalls patient) throws InterruptedException {
-    enterAs("COURIER", name, UnaryOperator.identity(), patient);
-  }
-
-  /**
-   * @param allowed adds the rights that creating an account of this role needs
    */
   void enterAs(String role, String name, UnaryOperator<Call> allowed, FrontEndCalls patient)
       throws InterruptedException {
@@ -98,31 +89,6 @@ final class Racer {
       throw new CannotRun("cannot prepare " + what + ": " + outcome.code());
     }
     return outcome.body();
-  }
-
-  void raceFor(Prize prize, Call call) throws InterruptedException {
-    answers.put(prize, ask(call));
-  }
-
-  Answer answer(Prize prize) {
-    return answers.get(prize);
-  }
-
-  /** Repeats the call through the next front end. Returns whether the answer is the same. */
-  boolean getsSameAnswer(Prize prize, Call call) throws InterruptedException {
-    Outcome first = answers.get(prize).outcome();
-    Outcome again = ask(call).outcome();
-    return first.kind() == again.kind()
-        && (first.isDone()
-            ? first.body().path("id").equals(again.body().path("id"))
-            : first.status() == again.status() && first.code().equals(again.code()));
-  }
-
-  /** Returns how many orders it has; empty if no front end answers. */
-  Optional<Integer> orders() throws InterruptedException {
-    Answer page = ask(Call.get("/v1/orders?limit=20"));
-    JsonNode items = page.outcome().body().path("items");
-    return page.outcome().isDone() ? Optional.of(items.size()) : Optional.empty();
   }
 
   /** Tries one front end after the other until one knows the outcome. A write keeps its key. */

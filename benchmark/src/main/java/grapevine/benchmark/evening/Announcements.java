@@ -35,7 +35,7 @@ final class Announcements {
     sentNanos.forEach(
         (step, nanos) -> {
           if (step.event.text().equals(delivery.type()) && heard.add(step)) {
-            tally.webhooks.recordValue(Math.max(0, delivery.atNanos() - nanos) / 1000);
+            tally.webhooks.record(delivery.atNanos() - nanos);
             tally.webhooksAwaited -= due.contains(step) ? 1 : 0;
           }
         });

@@ -220,7 +220,7 @@ final class Evening {
   }
 
   private void order(long dueNanos, Step last) {
-    Tally.since(dueNanos, tally.late);
+    tally.late.recordSince(dueNanos);
     Meal meal = country.meal(dice);
     boolean isOnline = hasPayments() && orders.size() % 2 == 0;
     WholeOrder order = new WholeOrder(this, tally, run + orders.size(), meal, last, isOnline);

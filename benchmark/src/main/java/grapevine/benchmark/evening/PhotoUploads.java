@@ -24,7 +24,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import org.HdrHistogram.Histogram;
+import grapevine.benchmark.load.LatencyHistogram;
 
 /**
  * Owners upload photos as the kitchen's page does: each sends 20 in turn, and gives them to dishes.
@@ -107,7 +107,7 @@ final class PhotoUploads {
   private final class Round {
     private final long beganNanos = System.nanoTime();
     private final long endNanos;
-    private final Histogram micros = new Histogram(3);
+    private final LatencyHistogram latency = new LatencyHistogram();
     private final Map<String, Integer> refusals = new TreeMap<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private int withinStep;
@@ -134,10 +134,10 @@ final class PhotoUploads {
     synchronized Result result() {
       return new Result(
           count,
-          (int) micros.getTotalCount(),
+          (int) latency.count(),
           withinStep,
           (System.nanoTime() - beganNanos) / 1e9,
-          Latency.of(micros),
+          latency.summary(),
           new TreeMap<>(refusals),
           new TreeMap<>(failures));
     }
@@ -180,7 +180,7 @@ final class PhotoUploads {
 
     private synchronized void ended(Answer answer, long sinceNanos) {
       if (answer.isSuccess()) {
-        Tally.since(sinceNanos, micros);
+        latency.recordSince(sinceNanos);
         withinStep += System.nanoTime() <= endNanos ? 1 : 0;
       } else {
         failures.merge(answer.problem(), 1, Integer::sum);

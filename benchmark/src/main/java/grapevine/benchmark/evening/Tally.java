@@ -2,17 +2,17 @@ package grapevine.benchmark.evening;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.HdrHistogram.Histogram;
+import grapevine.benchmark.load.LatencyHistogram;
 
 /** Counts what happens to the orders of one step. */
 final class Tally {
-  final Histogram calls = new Histogram(3);
-  final Histogram kitchens = new Histogram(3);
-  final Histogram couriers = new Histogram(3);
-  final Histogram customers = new Histogram(3);
-  final Histogram pages = new Histogram(3);
-  final Histogram webhooks = new Histogram(3);
-  final Histogram late = new Histogram(3);
+  final LatencyHistogram calls = new LatencyHistogram();
+  final LatencyHistogram kitchens = new LatencyHistogram();
+  final LatencyHistogram couriers = new LatencyHistogram();
+  final LatencyHistogram customers = new LatencyHistogram();
+  final LatencyHistogram pages = new LatencyHistogram();
+  final LatencyHistogram webhooks = new LatencyHistogram();
+  final LatencyHistogram late = new LatencyHistogram();
   final Map<String, Integer> failures = new TreeMap<>();
   final Map<String, Integer> refusals = new TreeMap<>();
   int orders;
@@ -22,10 +22,6 @@ final class Tally {
   int done;
   int running;
   long streamsOpen;
-
-  static void since(long nanos, Histogram micros) {
-    micros.recordValue(Math.max(0, System.nanoTime() - nanos) / 1000);
-  }
 
   void failed(String why) {
     failures.merge(why, 1, Integer::sum);
@@ -42,15 +38,10 @@ final class Tally {
   boolean holds() {
     return orders > 0
         && isNearlyAll(done, orders)
-        && isNearlyAll(under(500, calls), calls.getTotalCount())
-        && isNearlyAll(under(1000, kitchens), orders)
-        && isNearlyAll(under(2000, pages), online)
-        && isNearlyAll(under(5000, webhooks), webhooksDue);
-  }
-
-  private static long under(long millis, Histogram micros) {
-    long limit = micros.lowestEquivalentValue(1000 * millis) - 1;
-    return micros.getCountBetweenValues(0, Math.min(limit, micros.getMaxValue()));
+        && isNearlyAll(calls.countUnder(500), calls.count())
+        && isNearlyAll(kitchens.countUnder(1000), orders)
+        && isNearlyAll(pages.countUnder(2000), online)
+        && isNearlyAll(webhooks.countUnder(5000), webhooksDue);
   }
 
   private static boolean isNearlyAll(long count, long all) {

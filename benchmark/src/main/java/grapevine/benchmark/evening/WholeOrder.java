@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.HdrHistogram.Histogram;
+import grapevine.benchmark.load.LatencyHistogram;
 
 /**
  * One order from the first look to the door. The kitchen accepts it only when its stream has shown
@@ -124,7 +124,7 @@ final class WholeOrder implements Screen.Listener {
         giveUp("seen before it was paid");
         return;
       }
-      Tally.since(sentNanos.get(OrderStatus.PLACED), tally.kitchens);
+      tally.kitchens.recordSince(sentNanos.get(OrderStatus.PLACED));
       if (acknowledged != null) {
         goOn();
       }
@@ -146,7 +146,7 @@ final class WholeOrder implements Screen.Listener {
   public void shownAgain(SeenOrder order) {
     if (order.paymentUrl() != null && !hasPage && !isOver) {
       hasPage = true;
-      Tally.since(placedNanos, tally.pages);
+      tally.pages.recordSince(placedNanos);
       following.close();
       evening.loop.after(PAYING_MILLIS, () -> pay(URI.create(order.paymentUrl()).getPath()));
     } else if (order.status().isFinal() && !order.isHeld()) {
@@ -159,10 +159,10 @@ final class WholeOrder implements Screen.Listener {
     evening.findings.wrongEvent(what);
   }
 
-  private void shownTo(Histogram waits, OrderStatus status) {
+  private void shownTo(LatencyHistogram waits, OrderStatus status) {
     Long sent = sentNanos.get(status);
     if (sent != null) {
-      Tally.since(sent, waits);
+      waits.recordSince(sent);
     }
   }
 
@@ -318,7 +318,7 @@ final class WholeOrder implements Screen.Listener {
   private Consumer<Answer> measured(String what) {
     long beganNanos = System.nanoTime();
     return answer -> {
-      Tally.since(beganNanos, tally.calls);
+      tally.calls.recordSince(beganNanos);
       if (!answer.isSuccess()) {
         giveUp(what + " " + answer.problem());
       }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -28,6 +29,9 @@ public final class Loop implements AutoCloseable {
   private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final byte[] inBytes = new byte[BUFFER_BYTES];
+
+  /** Null except during {@link #runPreciselyUntil}. */
+  private volatile Thread timerThread;
 
   private record Timer(long dueNanos, Runnable task) {}
 
@@ -62,6 +66,24 @@ public final class Loop implements AutoCloseable {
     }
   }
 
+  /**
+   * Like {@link #runUntil}, but a second thread runs the timers. The selector waits in whole
+   * milliseconds, which would add too much to the latency of a single request. A timer is precise
+   * if it was added before this call, or by another timer.
+   */
+  public void runPreciselyUntil(BooleanSupplier condition, long millisMax) throws IOException {
+    timerThread = new Thread(this::runTimersOnTime, "timers");
+    timerThread.setDaemon(true);
+    timerThread.start();
+    try {
+      runUntil(condition, millisMax);
+    } finally {
+      synchronized (this) {
+        timerThread = null;
+      }
+    }
+  }
+
   @Override
   public synchronized void close() throws IOException {
     List.copyOf(selector.keys()).forEach(key -> ((Connection) key.attachment()).close());
@@ -71,15 +93,36 @@ public final class Loop implements AutoCloseable {
   /** Runs the due timers. Returns how many milliseconds to wait then; 0 if the run is over. */
   private synchronized long turn(BooleanSupplier condition, long endNanos) {
     long now = System.nanoTime();
-    while (!timers.isEmpty() && timers.peek().dueNanos() <= now) {
-      timers.remove().task().run();
-    }
+    long nextTimer = runTimers(now);
     if (now >= endNanos || condition.getAsBoolean()) {
       return 0;
     }
-    long next = timers.isEmpty() ? endNanos : Math.min(endNanos, timers.peek().dueNanos());
+    long next = timerThread == null ? Math.min(endNanos, nextTimer) : endNanos;
     long millis = TimeUnit.NANOSECONDS.toMillis(next - System.nanoTime()) + 1;
     return Math.max(1, Math.min(millis, WAIT_MILLIS_MAX));
+  }
+
+  private void runTimersOnTime() {
+    while (true) {
+      long nextTimer;
+      synchronized (this) {
+        if (!Thread.currentThread().equals(timerThread)) {
+          return;
+        }
+        nextTimer = runTimers(System.nanoTime());
+      }
+      LockSupport.parkNanos(nextTimer - System.nanoTime());
+    }
+  }
+
+  /** Runs the timers that are due. Returns when to call this again. */
+  private long runTimers(long nowNanos) {
+    while (!timers.isEmpty() && timers.peek().dueNanos() <= nowNanos) {
+      timers.remove().task().run();
+    }
+    return timers.isEmpty()
+        ? nowNanos + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)
+        : timers.peek().dueNanos();
   }
 
   private synchronized void ready(SelectionKey key) {

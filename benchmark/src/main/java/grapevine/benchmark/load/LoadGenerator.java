@@ -57,11 +57,9 @@ public final class LoadGenerator implements AutoCloseable {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PREPARING_SECONDS_MAX);
     List<Customer> without = settings.mix().reads() ? customers : List.of();
     while (!without.isEmpty() && System.nanoTime() - deadline < 0) {
-      Pace pace =
-          new ClosedPace(
-              Math.min(PREPARING_CONNECTIONS, settings.connectionsMax()), deadline, without.size());
       // All of it is warm-up, so nothing is counted.
-      new Step(pace, Mix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0)).run();
+      new Step(Mix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0))
+          .runClosed(Math.min(PREPARING_CONNECTIONS, settings.connectionsMax()), without.size());
       without = without.stream().filter(customer -> !customer.hasOrder()).toList();
     }
     return without.size();
@@ -70,32 +68,21 @@ public final class LoadGenerator implements AutoCloseable {
   /** Runs an open loop: sends requests at this rate, however slow the answers are. */
   public StepResult open(double perSecond) throws IOException {
     long seed = random.nextLong();
+    ArrivalSchedule schedule =
+        settings.isPoisson()
+            ? ArrivalSchedule.poisson(perSecond, seed)
+            : ArrivalSchedule.even(perSecond);
     long start = System.nanoTime();
-    Window window = Window.after(start, settings);
-    Step step = new Step(pace(perSecond, seed, start, window), settings.mix(), free, window);
-    OpenPace same = pace(perSecond, seed, start, window);
-    try (AlarmClock alarm = new AlarmClock(same, step::sendDue)) {
-      alarm.start();
-      step.run();
-    }
+    Step step = new Step(settings.mix(), free, Window.after(start, settings));
+    step.runOpen(schedule, start);
     return step.result(perSecond, null);
   }
 
   /** Runs a closed loop: each connection gets a new request as soon as the last one is answered. */
   public StepResult closed(int connections) throws IOException {
-    Window window = Window.after(System.nanoTime(), settings);
-    Pace pace = new ClosedPace(connections, window.endNanos(), Long.MAX_VALUE);
-    Step step = new Step(pace, settings.mix(), free, window);
-    step.run();
+    Step step = new Step(settings.mix(), free, Window.after(System.nanoTime(), settings));
+    step.runClosed(connections, Long.MAX_VALUE);
     return step.result(null, connections);
-  }
-
-  private OpenPace pace(double perSecond, long seed, long start, Window window) {
-    ArrivalSchedule schedule =
-        settings.isPoisson()
-            ? ArrivalSchedule.poisson(perSecond, seed)
-            : ArrivalSchedule.even(perSecond);
-    return new OpenPace(schedule, start, window.endNanos());
   }
 
   private record Window(long startNanos, long endNanos, long startMillis) {
@@ -110,18 +97,22 @@ public final class LoadGenerator implements AutoCloseable {
 
   /** A running step: its requests and their counts. */
   private final class Step {
-    private final Pace pace;
     private final Mix mix;
     private final Deque<Customer> waiting;
     private final Window window;
     private final StepTally tally;
     private final GeneratorCost cost;
 
+    /** Whether an open loop has a timer for its next request. */
+    private boolean isScheduled;
+
+    /** Stays 0 in an open loop. */
+    private long closedLoopRequestsLeft;
+
     /**
      * @param waiting never runs out, because there are more customers than outstanding requests
      */
-    Step(Pace pace, Mix mix, Deque<Customer> waiting, Window window) {
-      this.pace = pace;
+    Step(Mix mix, Deque<Customer> waiting, Window window) {
       this.mix = mix;
       this.waiting = waiting;
       this.window = window;
@@ -132,21 +123,41 @@ public final class LoadGenerator implements AutoCloseable {
       cost = new GeneratorCost(window.startNanos());
     }
 
-    /** Returns when no more requests are due, and each has been answered or has failed. */
-    void run() throws IOException {
-      loop.runUntil(this::sendDue, STEP_MILLIS_MAX);
+    /** Returns when the schedule has ended, and each request has been answered or has failed. */
+    void runOpen(ArrivalSchedule schedule, long startNanos) throws IOException {
+      scheduleNext(schedule, startNanos);
+      loop.runPreciselyUntil(() -> !isScheduled && pool.outstanding() == 0, STEP_MILLIS_MAX);
     }
 
-    /** Returns whether the step is over. Any thread may call this. */
-    boolean sendDue() {
-      synchronized (loop) {
-        long now = System.nanoTime();
-        long due = pace.takeDue(now, pool.outstanding());
-        while (due != Pace.NOTHING) {
-          send(due);
-          due = pace.takeDue(now, pool.outstanding());
-        }
-        return pool.outstanding() == 0 && pace.isOver(now);
+    private void scheduleNext(ArrivalSchedule schedule, long startNanos) {
+      long due = startNanos + schedule.next();
+      isScheduled = due - window.endNanos() < 0;
+      if (isScheduled) {
+        loop.at(
+            due,
+            () -> {
+              send(due);
+              scheduleNext(schedule, startNanos);
+            });
+      }
+    }
+
+    /**
+     * @param requestsMax ends the loop after this many requests, if the time has not ended it
+     */
+    void runClosed(int connections, long requestsMax) throws IOException {
+      closedLoopRequestsLeft = requestsMax;
+      for (int i = 0; i < connections; i++) {
+        continueClosedLoop();
+      }
+      loop.runUntil(() -> pool.outstanding() == 0, STEP_MILLIS_MAX);
+    }
+
+    private void continueClosedLoop() {
+      long now = System.nanoTime();
+      if (closedLoopRequestsLeft > 0 && now - window.endNanos() < 0) {
+        closedLoopRequestsLeft--;
+        send(now);
       }
     }
 
@@ -195,12 +206,14 @@ public final class LoadGenerator implements AutoCloseable {
         customer.learn(answer);
         waiting.addLast(customer);
         tally.answered(kind, this, answer, nowNanos);
+        continueClosedLoop();
       }
 
       @Override
       protected void failed(Failure failure) {
         waiting.addLast(customer);
         tally.failed(kind, this, failure);
+        continueClosedLoop();
       }
     }
   }

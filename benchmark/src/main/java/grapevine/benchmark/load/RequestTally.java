@@ -7,44 +7,45 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.HdrHistogram.Histogram;
 
-/** Counts requests by outcome. Latencies are in microseconds. */
+/** Counts requests by outcome. */
 final class RequestTally {
   private static final int REFUSAL_KINDS_MAX = 64;
   private static final String NO_CODE = "-";
   private static final String OTHER = "OTHER";
 
-  private final Histogram succeeded;
-  private final Histogram refused;
+  private final int digits;
+  private final LatencyHistogram succeeded;
+  private final LatencyHistogram refused;
   private final Map<String, Refusals> refusals = new TreeMap<>();
   private final Map<Failure, Long> failed = new EnumMap<>(Failure.class);
   private long notSent;
   private long good;
   private long refusedMaxMicros;
 
-  private record Refusals(int status, String code, Histogram latency) {}
+  private record Refusals(int status, String code, LatencyHistogram latency) {}
 
   /**
    * @param digits how many significant digits of a latency are kept
    */
   RequestTally(int digits) {
-    succeeded = new Histogram(digits);
-    refused = new Histogram(digits);
+    this.digits = digits;
+    succeeded = new LatencyHistogram(digits);
+    refused = new LatencyHistogram(digits);
     for (Failure failure : Failure.values()) {
       failed.put(failure, 0L);
     }
   }
 
-  void answered(HttpAnswer answer, long micros) {
+  void answered(HttpAnswer answer, long nanos) {
     if (answer.isSuccess()) {
-      succeeded.recordValue(micros);
+      succeeded.record(nanos);
       return;
     }
-    refused.recordValue(micros);
-    refusedMaxMicros = Math.max(refusedMaxMicros, micros);
+    refused.record(nanos);
+    refusedMaxMicros = Math.max(refusedMaxMicros, nanos / 1000);
     String code = answer.jsonText("code");
-    refusals(answer.status(), code == null ? NO_CODE : code).latency().recordValue(micros);
+    refusals(answer.status(), code == null ? NO_CODE : code).latency().record(nanos);
   }
 
   private Refusals refusals(int status, String code) {
@@ -56,7 +57,7 @@ final class RequestTally {
     return refusals.computeIfAbsent(
         status + name,
         key ->
-            new Refusals(status, name, new Histogram(refused.getNumberOfSignificantValueDigits())));
+            new Refusals(status, name, new LatencyHistogram(digits)));
   }
 
   /** Counts a 2xx answer that arrived in the measured time. */
@@ -77,7 +78,7 @@ final class RequestTally {
   }
 
   private long offered() {
-    return succeeded.getTotalCount() + refused.getTotalCount() + lost() + notSent;
+    return succeeded.count() + refused.count() + lost() + notSent;
   }
 
   private long lost() {
@@ -87,17 +88,17 @@ final class RequestTally {
   RequestCounts counts(int seconds) {
     List<RefusalCount> list = new ArrayList<>();
     for (Refusals each : refusals.values()) {
-      Latency latency = Latency.of(each.latency());
+      Latency latency = each.latency().summary();
       list.add(new RefusalCount(each.status(), each.code(), latency.count(), latency));
     }
     long timedOut = failed.get(Failure.TIMED_OUT);
     return new RequestCounts(
         offered(),
-        succeeded.getTotalCount(),
+        succeeded.count(),
         Math.round(10.0 * good / seconds) / 10.0,
-        Latency.of(succeeded),
-        refused.getTotalCount(),
-        Latency.of(refused),
+        succeeded.summary(),
+        refused.count(),
+        refused.summary(),
         list,
         timedOut,
         lost() - timedOut,
@@ -107,18 +108,19 @@ final class RequestTally {
 
   SecondCounts ofSecond(int second) {
     long timedOut = failed.get(Failure.TIMED_OUT);
+    Latency latency = succeeded.summary();
     return new SecondCounts(
         second,
         offered(),
-        succeeded.getTotalCount(),
+        succeeded.count(),
         good,
-        refused.getTotalCount(),
+        refused.count(),
         timedOut,
         lost() - timedOut,
         notSent,
-        succeeded.getValueAtPercentile(50),
-        succeeded.getValueAtPercentile(99),
-        succeeded.getMaxValue(),
+        latency.p50Micros(),
+        latency.p99Micros(),
+        latency.maxMicros(),
         refusedMaxMicros);
   }
 }

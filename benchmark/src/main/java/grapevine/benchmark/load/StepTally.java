@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 
 /**
  * Counts the requests of one step. A request counts if it was due in the measured time, however
@@ -19,16 +18,15 @@ import org.HdrHistogram.Histogram;
  */
 final class StepTally {
   private static final long NANOS_A_SECOND = TimeUnit.SECONDS.toNanos(1);
-  private static final int DIGITS = 3;
 
   /** A run may have thousands of seconds, so their latencies are less exact. */
   private static final int SECOND_DIGITS = 2;
 
   private final long startNanos;
-  private final RequestTally all = new RequestTally(DIGITS);
+  private final RequestTally all = new RequestTally(LatencyHistogram.DIGITS);
   private final Map<RequestKind, RequestTally> kinds = new EnumMap<>(RequestKind.class);
   private final List<RequestTally> seconds = new ArrayList<>();
-  private final Histogram lag = new Histogram(DIGITS);
+  private final LatencyHistogram lag = new LatencyHistogram();
 
   /**
    * @param startNanos when the warm-up ends
@@ -36,7 +34,7 @@ final class StepTally {
   StepTally(long startNanos, int secondsMeasured) {
     this.startNanos = startNanos;
     for (RequestKind kind : RequestKind.values()) {
-      kinds.put(kind, new RequestTally(DIGITS));
+      kinds.put(kind, new RequestTally(LatencyHistogram.DIGITS));
     }
     for (int i = 0; i < secondsMeasured; i++) {
       seconds.add(new RequestTally(SECOND_DIGITS));
@@ -47,9 +45,9 @@ final class StepTally {
     if (answer.isSuccess()) {
       count(kind, nowNanos, RequestTally::good);
     }
-    long micros = micros(nowNanos - exchange.dueNanos());
-    if (count(kind, exchange.dueNanos(), tally -> tally.answered(answer, micros))) {
-      lag.recordValue(micros(exchange.sentNanos() - exchange.dueNanos()));
+    long nanos = nowNanos - exchange.dueNanos();
+    if (count(kind, exchange.dueNanos(), tally -> tally.answered(answer, nanos))) {
+      lag.record(exchange.sentNanos() - exchange.dueNanos());
     }
   }
 
@@ -73,13 +71,9 @@ final class StepTally {
     return isMeasured;
   }
 
-  private static long micros(long nanos) {
-    return Math.max(0, nanos / 1_000);
-  }
-
   /** How long after their due time requests were sent: the generator's share of the latency. */
   Latency lag() {
-    return Latency.of(lag);
+    return lag.summary();
   }
 
   RequestCounts total() {

@@ -26,7 +26,7 @@ class AnnouncementsTest {
     hear("order.ready");
     announcements.acknowledged(Step.READY);
     hear("order.ready");
-    assertThat(tally.webhooks.getTotalCount()).isOne();
+    assertThat(tally.webhooks.count()).isOne();
     assertThat(tally.webhooksDue).isOne();
     assertThat(tally.webhooksAwaited).isZero();
   }

@@ -2,6 +2,7 @@ package grapevine.benchmark.evening;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.benchmark.load.LatencyHistogram;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,10 +48,10 @@ class TallyTest {
     Tally tally = ofHundred(0, 0, 0, 0);
     tally.online = 100;
     tally.webhooksDue = 100;
-    tally.pages.recordValueWithCount(1_990_000, pagesInTime);
-    tally.pages.recordValue(2_000_000);
-    tally.webhooks.recordValueWithCount(4_990_000, webhooksInTime);
-    tally.webhooks.recordValue(5_000_000);
+    record(tally.pages, pagesInTime, 1_990);
+    record(tally.pages, 1, 2_000);
+    record(tally.webhooks, webhooksInTime, 4_990);
+    record(tally.webhooks, 1, 5_000);
     return tally;
   }
 
@@ -58,12 +59,16 @@ class TallyTest {
     Tally tally = new Tally();
     tally.orders = 100;
     tally.done = 100 - failed;
-    for (int i = 0; i < 100; i++) {
-      tally.calls.recordValue(i < slow ? 500_000 : 499_000);
-      if (i < 100 - unseen) {
-        tally.kitchens.recordValue(i < seenLate ? 1_000_000 : 999_000);
-      }
-    }
+    record(tally.calls, slow, 500);
+    record(tally.calls, 100 - slow, 499);
+    record(tally.kitchens, seenLate, 1_000);
+    record(tally.kitchens, 100 - unseen - seenLate, 999);
     return tally;
+  }
+
+  private static void record(LatencyHistogram latencies, int count, long millis) {
+    for (int i = 0; i < count; i++) {
+      latencies.record(millis * 1_000_000);
+    }
   }
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how lists and searches of restaurants, the start and the memory of a replica manager grow with the city.
+# Measures how restaurant lists and searches, start-up time and memory use scale with the number of restaurants.
 set -eu
 
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
@@ -49,7 +49,7 @@ print_help() {
   cat <<'HELP'
 Usage: benchmark/city.sh [options]        on an otherwise idle machine; takes about fifteen minutes
 
-Starts a cluster of its own (one front end, three replica managers) in a directory of its own, without demo data, and opens
+Starts its own cluster (one front end, three replica managers) in a separate directory, without demo data, and opens
 more and more restaurants of 100 dishes around one postcode. For each size it prints how long the cluster takes to start, how
 long a customer waits for lists and searches, and what the replica managers keep in memory.
 

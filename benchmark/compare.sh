@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares Grapevine with what one would use instead, on this machine and in one run: an HTTP service on top of Redis or PostgreSQL.
+# Compares Grapevine with conventional alternatives, on this machine and in one run: an HTTP service on top of Redis or PostgreSQL.
 # Each keeps three copies, and has an order on two disks before it acknowledges it.
 set -u
 
@@ -105,7 +105,7 @@ Redis (primary and two replicas, appendfsync always, WAIT 1) and of PostgreSQL (
 ANY 1 synchronous). All run on this machine and get the same requests from wrk. All systems stay started, but only one
 gets load at a time; every round measures each of them. The script installs missing programs (on Debian, as root), and
 at the end it stops everything and deletes its data. Nothing else should run on the machine meanwhile; the last line of
-the result shows how much did. Baskets differ and reads are spread, so that no cache helps a system.
+the result shows how much other load there was. Baskets differ and reads are spread, so that no cache helps a system.
 
   --rounds N             how often to measure everything (default 3)
   --seconds N            how long to measure each time (default 10)

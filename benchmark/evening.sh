@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how many whole orders a second a cluster takes to the door while kitchens, couriers and customers watch.
+# Measures how many orders a second a cluster takes from placement to delivery, while its users watch their event streams.
 # The program is grapevine.benchmark.evening; --help lists its options.
 set -eu
 

@@ -49,7 +49,7 @@ print_help() {
   cat <<'HELP'
 Usage: benchmark/overload.sh [options]        as root, on an otherwise idle machine; takes about five minutes
 
-Starts a cluster of its own (one front end, three replica managers) in a directory of its own, limits the replica
+Starts its own cluster (one front end, three replica managers) in a separate directory, limits the replica
 managers' processor time, finds the peak throughput, and then measures
   - goodput, latency and refusals at 2, 5 and 10 times the peak,
   - how long the cluster needs to recover: to serve half the peak as before, after ten times the peak has ended,

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2317 # lib.sh calls the functions here
-# Kills processes while people are erased. Afterwards no byte of any data directory or log may tell of them.
+# Kills processes while customers' personal data is erased. Afterwards no data directory or log may contain that data.
 usage='Usage: faults/erase.sh [COUNT]        default 10
 
-In each cycle, twelve customers with marked names, phones, addresses and words order, as guests and with accounts. A search of every
-byte must find them at every replica manager. Then six ask to be erased, while passers-by keep ordering. When an erasure has reached
-the next of the stages PURGING, ERASING and GATHERING, the script kills with SIGKILL: a replica manager and a front end, two replica
-managers, or all processes. Then it starts them again.
+In each cycle, twelve customers with unique names, phone numbers, addresses and messages place orders, as guests and with accounts.
+A byte search must find their data at every replica manager. Then six of them request erasure, while other customers keep ordering.
+When an erasure reaches the stage PURGING, ERASING or GATHERING (each in turn), the script sends SIGKILL to a replica manager and a
+front end, to two replica managers, or to all processes. Then it restarts them.
 
-As soon as the erasures are complete, no data directory and no log may hold a mark of the erased. The others must have lost nothing,
-the takings must be the same, and the replica managers must become equal.
+As soon as the erasures are complete, no data directory and no log may contain data of an erased customer. The other customers
+must have lost nothing, the sales totals must be unchanged, and the replica managers must converge.
 
 Example:
   faults/erase.sh 10'

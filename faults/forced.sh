@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by the scripts here: runs races for things that only few clients can have, and finds the leader of the forced log.
+# Sourced by the scripts here: runs races for limited resources, and finds the leader of the forced log.
 
 race='' # process id of the running race
 

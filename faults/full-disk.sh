@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2317 # lib.sh calls the functions here
-# Disks fill up and get room again.
+# Fills the disks of replica managers, and then frees the space again.
 usage='Usage: faults/full-disk.sh [COUNT]        default 6
 
-Every replica manager has a small ext4 disk of its own. COUNT times the script fills disks, in turn that of one replica manager
-and those of all, and makes room again some seconds later. While all disks are full, orders are refused with 507
-INSUFFICIENT_STORAGE and reads still work. Once there is room again, orders are accepted without a restart.
+Every replica manager has a small ext4 disk of its own. COUNT times the script fills disks, alternating between one disk
+and all of them, and frees the space a few seconds later. While all disks are full, orders are refused with 507
+INSUFFICIENT_STORAGE and reads still work. Once there is free space again, orders are accepted without a restart.
 
 Example:
   sudo faults/full-disk.sh 6    about a minute and a half'

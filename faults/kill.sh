@@ -3,10 +3,10 @@
 usage='Usage: faults/kill.sh [COUNT]        default 20
 
 Kills a random replica manager or front end of a cluster under load with SIGKILL, COUNT times, and starts it again; every fifth
-time all replica managers at once. Nothing that was acknowledged may be missing, nothing may be done twice.
+time it kills all replica managers together. No acknowledged write may be lost or applied twice.
 
-  --one          always kill one replica manager, to measure how long answers are missing while one of three is dead
-  --two          always kill two of five replica managers at once; every call goes to three
+  --one          always kill one replica manager, to measure how long responses are delayed while one of three is dead
+  --two          always kill two of five replica managers together; every call goes to three of them
 
 Examples:
   faults/kill.sh 20             about a minute and a half

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Lets the first, second, third ... write or sync of a replica manager fail or kill it.
+# Injects an error or a crash at a replica manager's first, second, third ... disk write or sync.
 usage='Usage: faults/nth-write.sh [FROM..TO]        default 1..12
 
 Restarts one replica manager of a cluster under load again and again. Each time its n-th write or sync to disk kills it, fails,
 or finds the disk full. The script tries five such faults for each n from FROM to TO; every thread counts its own writes. The
-first writes belong to recovery, later ones to gossip and orders. After each fault the replica manager is started without one and
+first writes belong to recovery, later ones to gossip and orders. After each fault the replica manager is restarted without faults and
 must continue where it was.
 
 Examples:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the programs of all released commits against a new cluster: people do not update them when the servers are.
+# Runs the client programs of all releases against a new cluster, because users do not upgrade clients together with the servers.
 usage='Usage: faults/old-programs.sh [--port BASE]        default 19080
 
 Starts a new cluster with ./launch.sh, and uses it with the terminal client of each released commit, and with the sample program

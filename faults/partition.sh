@@ -2,16 +2,16 @@
 # Cuts connections of the network in several ways and restores them. The network is slow and loses packets all the time.
 usage='Usage: faults/partition.sh [COUNT]        default 15
 
-Every process has a network namespace of its own; all packets go through faults/netsim.py, which delays, loses, repeats and
+Every process has a network namespace of its own; all packets go through faults/netsim.py, which delays, drops, duplicates and
 reorders some of them. COUNT times the script breaks the network for up to six seconds, in turn:
 
   silent     a replica manager or front end is cut off from all others
-  one-way    one replica manager no longer hears another
+  one-way    one replica manager stops receiving packets from one of its peers
   partial    two replica managers cannot reach each other; all other connections work
   split      one replica manager and one front end are separated from all others; customers reach both sides
   refused    connections between two replica managers are reset, and new ones are refused
 
-  --one          always cut off one replica manager, to measure how long answers are missing while one of three is cut off
+  --one          always cut off one replica manager, to measure how long responses are delayed while one of three is cut off
 
 Example:
   sudo faults/partition.sh 15   about a minute and a half'

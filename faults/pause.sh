@@ -4,7 +4,7 @@ usage='Usage: faults/pause.sh [COUNT]        default 20
 
 Pauses a random replica manager or front end of a cluster under load with SIGSTOP for up to five seconds, COUNT times.
 
-  --one          pause only replica managers, to measure how long answers are missing while one of three is paused
+  --one          pause only replica managers, to measure how long responses are delayed while one of three is paused
 
 Examples:
   faults/pause.sh 20            about a minute and a half

@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2317 # lib.sh calls the functions here
-# Kills processes between the steps of a payment. The ledger of the stand-in for Stripe must agree with all that people were told.
+# Kills processes between the steps of a payment. The Stripe stand-in's ledger must match every response that users got.
 usage='Usage: faults/pay.sh [COUNT]        default 20
 
 Customers order and pay online through the stand-in for Stripe, which listens on BASE+300. Some pay twice, some never, and some at the
-door. The kitchen rejects, shortens, cooks and cancels, and its owner refunds. COUNT times the script kills with SIGKILL, each time at
-the next of these points:
+door. The kitchen rejects orders, removes dishes, cooks and cancels, and its owner issues refunds. The script kills processes
+with SIGKILL COUNT times, at each of these points in turn:
 
-  before-CALL    the stand-in holds a call before its effect; the call goes on after the restart
-  after-CALL     the stand-in holds a call after its effect, and before its answer
-                 CALL is capture, refund, cancel, open or read. The replica manager that waits dies; every third time all die
-  event          a front end dies between an event of the stand-in and its answer
-  request        a front end dies between a request for a refund and its answer
-  random         any process dies at any time
+  before-CALL    the stand-in blocks a call before executing it; the call continues after the restart
+  after-CALL     the stand-in blocks a call after executing it, but before responding
+                 CALL is capture, refund, cancel, open or read. The calling replica manager is killed; every third time, all are
+  event          a front end is killed after it receives a webhook from the stand-in, but before it responds
+  request        a front end is killed after it receives a refund request, but before it responds
+  random         a random process is killed at a random time
 
-Nobody may pay twice, no order, payment or refund may be lost, and no money may be kept for an order that came to nothing.
+Nobody may pay twice, no order, payment or refund may be lost, and no money may be kept for an order that was not fulfilled.
 
   --first POINT  begin with this point
 

@@ -3,12 +3,12 @@
 # Cuts the power, so that everything not yet synced to disk is lost. kill -9 never loses that.
 usage='Usage: faults/power.sh [COUNT] [--control]        default 10
 
-Every replica manager has a small ext4 disk of its own. COUNT times the script cuts the power, in turn that of one replica manager
-and that of all: the disk keeps only what was synced, the process is killed, the disk is mounted again and the process started.
+Every replica manager has a small ext4 disk of its own. COUNT times the script cuts the power, alternately to one replica manager
+and to all of them. The disk keeps only what was synced, the process is killed, the disk is mounted again and the process started.
 Meanwhile customers order and compete for names, which are forced updates. Every replica manager must start again and take part
 in the forced log again.
 
-  --control      the replica managers do not sync every commit, and all of them lose power at once. Now acknowledged orders
+  --control      the replica managers do not sync every commit, and all of them lose power together. Now acknowledged orders
                  must be lost, or the power cuts would prove nothing; the last line says how many were
 
 Examples:

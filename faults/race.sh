@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2317 # lib.sh calls the functions here
-# Many clients compete for the same things while a replica manager dies. Exactly as many must win as there are prizes.
+# Many clients compete for limited resources while a replica manager is killed. Each resource must go to exactly one client.
 usage='Usage: faults/race.sh [COUNT]        default 3
 
-COUNT times 200 clients race through three front ends for one delivery, one name, ten portions of one dish, and the last place of
-a quarter of an hour. In the middle of the race the script kills one of three replica managers with SIGKILL, and starts it again
-when the race is over. One client must get the delivery, one the name, one the place and ten a portion. All others must be
-refused, and a retry with the same key must get the same answer. Customers order meanwhile: no order of theirs may be missing or
+COUNT times 200 clients race through three front ends for one delivery, one name, ten portions of one dish, and the last order in
+a 15-minute slot. In the middle of the race the script kills one of three replica managers with SIGKILL, and starts it again
+when the race is over. One client must get the delivery, one the name, one the slot and ten a portion. All others must be
+refused, and a retry with the same idempotency key must get the same answer. Customers order meanwhile: no order of theirs may be missing or
 placed twice.
 
   --clients N    clients in each race (default 200)
-  --two          kill two of five replica managers at once; every call goes to three
+  --two          kill two of five replica managers together; every call goes to three of them
 
 Example:
   faults/race.sh 3              about three minutes'

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2317 # lib.sh calls the functions here
-# Sends requests made from the contract to a cluster under load: no answer may be a server's error that the contract does not name.
+# Fuzzes the API of a cluster under load. No response may be a server error that the OpenAPI contract does not list.
 usage='Usage: faults/requests.sh [COUNT]        default 10
 
-COUNT times sends requests that are made from docs/openapi.yaml, half of them with something wrong in path, parameters, headers or
-body. Each must be answered, and no answer may have a status from 500 on that the contract does not name for it. No process may
-end or need more memory than it may have. Customers order meanwhile, and at the end all their orders must be there and unchanged.
+Sends COUNT rounds of requests generated from docs/openapi.yaml. Half of them have an error in the path, parameters, headers or
+body. Each must get a response, and no response may have a 5xx status that the contract does not list for it. No process may
+exit or exceed its memory limit. Customers order meanwhile, and at the end all their orders must be there and unchanged.
 
   --requests N   requests in all rounds together (default 100000)
-  --seed N       decides what is sent (default 1)
-  --memory MB    limit for each process (default 1000)
+  --seed N       random seed for the requests (default 1)
+  --memory MB    memory limit for each process (default 1000)
 
 Examples:
   faults/requests.sh --requests 100000 --seed 7

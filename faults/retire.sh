@@ -8,11 +8,11 @@ COUNT times, under load, one of three replica managers is retired and comes back
   wiped   it is killed with SIGKILL and its data is deleted; then it is retired, and joins again with the same name and an empty disk
   cut     every third time: it is cut off together with one front end, so that some orders are on its disk only, and is retired
           while it still runs. When the network is back, it notices and stops (exit code 8). Its next start joins the cluster
-          again and hands in those orders
+          again and resubmits those orders
 
-  --two          always wipe two of five replica managers at once; every call goes to three
+  --two          always wipe two of five replica managers together; every call goes to three of them
 
-Writes acknowledged on two disks ("durability":2) may not be missing. Writes acknowledged on one disk may be; they are counted apart.
+Writes acknowledged on two disks ("durability":2) may not be missing. Writes acknowledged on one disk may be; they are counted separately.
 
 Example:
   sudo faults/retire.sh 3       about two minutes'

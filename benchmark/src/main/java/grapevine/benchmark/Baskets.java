@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds orders that the cluster accepts now, in the same way as a customer does. */
+/** Finds baskets of dishes that the cluster currently accepts as orders, in the same way as a customer would. */
 record Baskets(FrontEndApi api, String frontEnd, String postcode) {
   private static final int RESTAURANTS_MAX = 5;
   private static final int LINES = 2;

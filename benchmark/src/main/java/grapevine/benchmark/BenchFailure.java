@@ -1,6 +1,6 @@
 package grapevine.benchmark;
 
-/** Nothing can be measured. The message says why, for the user. */
+/** Thrown when the benchmark cannot run. The message tells the user why. */
 final class BenchFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 

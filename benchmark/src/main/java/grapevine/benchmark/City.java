@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Makes up a city of restaurants around one postcode. A restaurant is always the same for the same
- * number.
+ * Generates fictional restaurants around one postcode. The same restaurant number always produces the same restaurant.
  *
  * @param dishes how many each restaurant has
  */

@@ -15,7 +15,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.BufferedSource;
 
-/** Sends the few calls before the load, which are not measured. */
+/** Sends the few setup calls before the load starts. These calls are not measured. */
 final class FrontEndApi implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long ANSWER_BYTES_MAX = 4 << 20;
@@ -49,7 +49,7 @@ final class FrontEndApi implements AutoCloseable {
     return call(request(frontEnd, path).post(json).build(), type, response -> {});
   }
 
-  /** Somebody who sees their own changes. Used by one thread. */
+  /** A client that passes its token along, and so reads its own writes. Used by one thread. */
   final class Caller {
     private final String session;
     private String token;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that all steps share. */
+/** The command-line options that apply to all steps of a load test. */
 public final class LoadOptions {
   private static final String FRONT_END_DEFAULT = "http://127.0.0.1:8080";
   private static final int FRONT_ENDS_MAX = 16;

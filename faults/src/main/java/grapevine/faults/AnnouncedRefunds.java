@@ -7,10 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Calls that keep a file while a request for a refund waits for its answer, so that a script can
- * kill the front end just then. The file's name is the front end's port, a dot and a number.
- */
+/** Sends API calls, and keeps a marker file while a refund request is in flight, so that a script can kill the front end at that moment. The file's name is the front end's port, a dot and a number. */
 final class AnnouncedRefunds extends FrontEndCalls {
   private final AtomicLong tries = new AtomicLong();
   private final Path directory;

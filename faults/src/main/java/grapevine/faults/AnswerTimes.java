@@ -3,7 +3,7 @@ package grapevine.faults;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Measures how fast operations are answered, and counts failed tries. All sessions share it. */
+/** Measures the response times of operations, and counts failed attempts. All sessions share one instance. */
 final class AnswerTimes {
   private static final long SOON_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -60,7 +60,7 @@ final class AnswerTimes {
   }
 
   /**
-   * @param otherAnswers how many tries failed, by problem code or kind of failure
+   * @param otherAnswers how many attempts failed, by problem code or kind of failure
    */
   record Summary(
       long operations,

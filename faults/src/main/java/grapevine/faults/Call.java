@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One call of the public API, for any front end. A write has an idempotency key. */
+/** One request to the public API, which can be sent to any front end. A write has an idempotency key. */
 record Call(String method, String path, Optional<byte[]> body, Map<String, String> headers) {
   static final String GUEST = "Grapevine-Guest";
   static final String TOKEN = "Causal-Token";

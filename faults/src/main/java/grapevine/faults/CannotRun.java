@@ -1,6 +1,6 @@
 package grapevine.faults;
 
-/** The check cannot start or go on. The message says why, and what to do. */
+/** Thrown when a check cannot start or continue. The message says why, and how to fix it. */
 final class CannotRun extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What {@code grapevine check} and its other commands share: help, messages and exit codes. */
+/** The base of {@code grapevine check} and its subcommands: help, messages and exit codes. */
 @Command(mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false)
 abstract class CheckCommand implements Callable<Integer> {
   static final int WELL = 0;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/** A customer in one browser, who does one operation after the other. Used by one thread. */
+/** A customer's session in one browser, which runs one operation at a time. Not thread-safe. */
 final class ClientSession {
   private static final int KNOWN_MAX = 50;
   private static final byte[] NO_REASON = "{}".getBytes(StandardCharsets.UTF_8);

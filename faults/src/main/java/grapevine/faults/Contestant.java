@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** One client in a {@link Race}, and the response that it got for each resource. Not thread-safe. */
+/** One client in a {@link Race}, and the response that it got for each contested resource. Not thread-safe. */
 final class Contestant {
   final Racer user;
   private final Map<Prize, Answer> answers = new EnumMap<>(Prize.class);

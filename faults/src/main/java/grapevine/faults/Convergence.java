@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until all replica managers are equal and hold nothing back, as each front end sees it. */
+/** Waits until every front end reports that all replica managers have the same state and no held-back work. */
 record Convergence(FrontEndCalls calls, Settings settings) {
   private static final String FORCED = "F";
   private static final long LOOK_EVERY_MILLIS = 100;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What an {@link EraseRun} has found. For one thread. */
+/** The problems and counts that an {@link EraseRun} has found. Not thread-safe. */
 final class EraseFindings {
   private final Set<String> foundAgain = new TreeSet<>();
   private final Set<String> lost = new TreeSet<>();

@@ -22,10 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/**
- * In each round, marked people dine, and half of them are erased. Passers-by order all the while.
- * At the end everybody is searched for and read back once more.
- */
+/** Tests the erasure of personal data on a running cluster. In each round, customers with unique marker data place orders, and half of them are erased. Other customers order throughout. At the end, the run searches the files for every customer and reads their data back once more. */
 final class EraseRun {
   /** As many stay. Every second one has an account. */
   private static final int ERASED_A_ROUND = 6;

@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Collects what went wrong in a run, and counts what went right. All sessions share it. */
+/** Collects the violations found in a run, and counts the successful operations. All sessions share one instance. */
 final class Findings {
   static final int LISTED_MAX = 50;
 

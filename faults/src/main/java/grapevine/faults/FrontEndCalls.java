@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends a call to a front end once, and returns what the answer means for a client. */
+/** Sends a request to a front end once, and classifies the response as a client would. */
 class FrontEndCalls {
 
   /** With these statuses the call had no effect, as the API promises. */

@@ -14,11 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * One customer with several sessions, each with a token of its own, and the checker that judges all
- * their answers. After 400 orders a new household takes its place, which bounds the size of each;
- * the old one is only read back at the end.
- */
+/** One customer with several sessions, each with its own token, and the checker that verifies all their responses. After 400 orders a new customer replaces this one, which limits the size of each history. The old customer's orders are only read back at the end. */
 final class Household {
   private static final int ORDERS_MAX = 400;
 

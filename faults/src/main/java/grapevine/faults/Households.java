@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** All households of a run, and which of them are in use. All sessions share it. */
+/** All customers of a run, and which of them are still active. All sessions share one instance. */
 final class Households {
   private final String run;
   private final RetryingClient client;

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Searches every byte of the files of a running cluster for marks. */
+/** Searches every byte of a running cluster's files for the marker strings that identify test customers. */
 record MarkSearch(Path data) {
   /** The directories of the replica managers. */
   List<Path> members() {

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/**
- * A customer whose name, phone, address and words occur nowhere else, so that a search of bytes
- * finds them. For one thread at a time.
- */
+/** A test customer whose name, phone number, address and messages are unique, so that a byte search can find them in files. Not thread-safe. */
 final class MarkedPerson {
   /** A voucher with a limit makes an order a forced update. */
   static final String VOUCHER = "ERASE-TEST";

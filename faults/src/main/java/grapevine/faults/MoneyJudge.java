@@ -13,10 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Compares the stand-in's ledger with what the clients were told, and with the orders that are read
- * back. It is for a cluster at rest. An order counts once for each kind of wrong.
- */
+/** Reconciles the Stripe stand-in's ledger with the responses that clients got, and with the orders read back from the cluster. The cluster must be idle. An order counts once for each kind of error. */
 final class MoneyJudge {
   private static final int SHOWN_MAX = 10;
 

@@ -9,11 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Two customers request the same names at the same time. These are forced updates, which go through
- * the forced log: only one customer may get each name, and keeps it. Both customers' threads share
- * this object.
- */
+/** Makes two customers request the same unique names concurrently. These requests are forced updates, which go through the forced log: exactly one customer may get each name, and must keep it. Both customers' threads share this object. */
 final class NameContest {
   private static final int CONTENDERS = 2;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Optional;
 
 /**
- * How one try of a call ended.
+ * The result of one attempt at an API call.
  *
  * @param code the problem's code, or how the connection failed
  */

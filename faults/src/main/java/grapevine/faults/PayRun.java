@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Customers play one {@link Story} after the other, then all comes to rest and is judged. */
+/** Tests online payments on a running cluster. Customers run one {@link Story} after another. When the cluster is idle again, the run reconciles the payments. */
 final class PayRun {
   private static final Logger LOG = LoggerFactory.getLogger(PayRun.class);
   private static final List<Story> STORIES = List.of(Story.values());

@@ -1,6 +1,6 @@
 package grapevine.faults;
 
-/** Something that many clients compete for and only few can get. */
+/** A limited resource that many clients compete for and only a few can get. */
 enum Prize {
   CLAIM("CLAIM_LOST", 1),
   NAME("NAME_TAKEN", 1),

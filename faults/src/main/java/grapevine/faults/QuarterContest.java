@@ -7,10 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 
-/**
- * The last place of a quarter of an hour, at a restaurant that takes one order in each. The load of
- * {@link Run} orders elsewhere.
- */
+/** Sets up a race for the last order in a 15-minute slot, at a restaurant that accepts one order per slot. The background load of {@link Run} uses different restaurants. */
 final class QuarterContest {
   private static final String RESTAURANT = "dh1-3le-pizza";
   private static final String PATH = "/v1/restaurants/" + RESTAURANT;

@@ -17,10 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
-/**
- * Many clients compete at once for one delivery, one name, ten portions of one dish, and the last
- * place of a quarter of an hour.
- */
+/** Makes many clients compete concurrently for one delivery, one unique name, ten portions of one dish, and the last order in a 15-minute slot. */
 final class Race {
   private static final String RESTAURANT = "dh1-3le-burger";
 

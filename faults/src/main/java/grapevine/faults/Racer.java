@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * One person who uses the API, with a token of their own. Retries until it gets an answer. For one
- * thread.
- */
+/** One user of the API, with their own token. Each call is retried until it gets a response. Not thread-safe. */
 final class Racer {
 
   /** Not a secret: these accounts have nothing to protect. */

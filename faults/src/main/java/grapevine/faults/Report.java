@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The result of a run.
+ * The result of a {@link Run}.
  *
  * @param convergedMillis empty when the replica managers did not become equal in time
  * @param atLeast a run with fewer acknowledged writes fails

@@ -5,10 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Sends a call to one front end after the other until one answers or the time limit ends. A write
- * keeps its idempotency key. Each session has a client of its own.
- */
+/** Sends a call to each front end in turn, until one responds or the time limit is reached. A write keeps its idempotency key. Each session has its own client. */
 final class RetryingClient {
   private static final long FIRST_PAUSE_MILLIS = 20;
   private static final long LONGEST_PAUSE_MILLIS = 250;
@@ -19,7 +16,7 @@ final class RetryingClient {
   private final AnswerTimes times;
   private int preferred;
 
-  /** The last try of a call, and whether an earlier one may have had an effect. */
+  /** The last attempt at a call, and whether an earlier one may have had an effect. */
   record Answer(Outcome outcome, int retries, long millis, boolean mayHaveHappened) {}
 
   /** Creates a client whose calls are not part of the measurement. */

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/** One run of the checker: customers order, then they rest, then everything is read back. */
+/** One consistency check of a running cluster: customers place orders, the load stops, and then all orders are read back. */
 final class Run {
   private static final int SESSIONS_OF_A_HOUSEHOLD = 3;
   private static final long LOOK_EVERY_MILLIS = 50;

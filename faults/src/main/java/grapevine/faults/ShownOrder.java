@@ -6,11 +6,7 @@ import grapevine.simulator.history.SeenOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An order in an answer, converted for the history checker. The checker calls an order by the name
- * of the write that placed it, because the order's id is known only later. The note holds that
- * name.
- */
+/** An order from an API response, converted for the history checker. The checker identifies an order by the name of the write that placed it, because the order's id is known only later. The order's note contains that name. */
 record ShownOrder(String id, SeenOrder seen) {
   static ShownOrder of(JsonNode order) {
     String name = order.path("note").asText("order without a note");

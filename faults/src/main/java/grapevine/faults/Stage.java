@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The stages of a run, one after the other. */
+/** The stages of a consistency check, in sequence. */
 enum Stage {
   LOAD,
   /** The customers pause while the script ends all faults. */

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Pays on the pages of the stand-in for Stripe, and reads its ledger. All threads share it. */
+/** Pays on the checkout pages of the Stripe stand-in, and reads its ledger. All threads share one instance. */
 final class StandInClient {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

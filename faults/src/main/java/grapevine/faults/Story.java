@@ -1,6 +1,6 @@
 package grapevine.faults;
 
-/** What becomes of an order that is placed to be paid online. {@link Visit} plays it. */
+/** The possible sequences of events for an order that is placed for online payment. {@link Visit} runs them. */
 enum Story {
   COLLECTED,
   REFUNDED_IN_PARTS,

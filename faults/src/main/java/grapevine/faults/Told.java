@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the customer and the kitchen were told about one order.
+ * The responses that the customer and the kitchen got about one order and its payment.
  *
  * @param status the last that was acknowledged
  * @param pricePence what the order costs, after any shortening

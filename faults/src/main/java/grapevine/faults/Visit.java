@@ -9,10 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * A customer and the kitchen play one {@link Story} to its end. They repeat every call until its
- * outcome is known, so each step must succeed. For one thread.
- */
+/** Runs one {@link Story} to its end, as both the customer and the kitchen. Every call is retried until its outcome is known, so each step must succeed. Not thread-safe. */
 final class Visit {
   private static final long LOOK_EVERY_MILLIS = 250;
   private static final String REASON = "The story says so.";

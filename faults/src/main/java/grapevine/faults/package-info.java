@@ -1,2 +1,2 @@
-/** Customers of a running cluster who check all its answers, and the report of what was wrong. */
+/** Simulated customers that use a running cluster, verify all its responses, and report any violations. */
 package grapevine.faults;

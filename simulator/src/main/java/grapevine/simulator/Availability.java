@@ -23,7 +23,7 @@ final class Availability {
   private static final long ENDS_AT_MICROS = 8 * Timeline.SECOND;
   private static final long IN_TIME_MICROS = Timeline.SECOND;
 
-  /** What happens to one replica manager. */
+  /** The ways in which the one replica manager can fail. */
   enum Failure {
     NONE("no failure"),
     DEAD("dead"),

@@ -14,9 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Runs many seeds on several threads, each seed on one thread. Stops early after ten violations.
- */
+/** Runs the simulation for many seeds on several threads, each seed on one thread. Stops early after ten violations. */
 final class Campaign {
   private static final int VIOLATIONS_MAX = 10;
   private static final long ABANDON_MILLIS_MAX = 10_000;

@@ -22,11 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * One run of one seed in which people are erased. The cluster has the same faults as in a {@link
- * Simulation}, and the checks of the protocol. In some runs a member is also retired behind a split
- * network, and returns late. After the faults, every erasure must complete within a limited time.
- */
+/** Simulates one seed in which customers' personal data is erased. The cluster has the same faults and protocol checks as in a {@link Simulation}. In some runs a member is also retired during a network partition, and returns late. After the faults end, every erasure must complete within a time limit. */
 final class ErasureSimulation {
   /** A change of the members may take 20 s, and a few erasures in a row take 5 s. */
   private static final long REST_MICROS = 40 * Timeline.SECOND;

@@ -17,7 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 
-/** A world of the size that its dice draw, with all checkers of the protocol, and with faults. */
+/** A simulated cluster of random size, with all protocol checkers and with fault injection. */
 record FaultyWorld(World world, Releases releases, Faults faults) implements AutoCloseable {
   /**
    * @param more the probes of this kind of run

@@ -25,12 +25,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts how often each {@link Mark} is reached. It is a probe, but never reports a violation. */
+/** Counts how often the simulation reaches each {@link Mark}. This probe never reports a violation. */
 public final class Marks implements Probe {
   private final EnumMap<Mark, Long> counts = new EnumMap<>(Mark.class);
   private final TreeMap<MemberId, Last> last = new TreeMap<>();
 
-  /** What is known about a replica manager before its current step. */
+  /** The state of a replica manager before its current step. */
   private static final class Last {
     private ReplicaReport report;
     private Input input;

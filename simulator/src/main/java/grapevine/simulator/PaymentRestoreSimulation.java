@@ -21,11 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * One run of one seed in which a cluster that takes money is lost, and restored from a backup with
- * the real SQLite code. The provider has moved money that the backup does not know of. Nobody may
- * be charged or refunded again.
- */
+/** Simulates one seed in which a cluster with online payments is lost, and is restored from a backup with the real SQLite code. The payment provider has made charges and refunds that are missing from the backup. No customer may be charged or refunded a second time. */
 final class PaymentRestoreSimulation {
   private static final int INCARNATIONS_LATER = 5000;
 

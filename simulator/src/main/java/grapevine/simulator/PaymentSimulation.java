@@ -18,11 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * One run of one seed in which people pay online. The cluster has the same faults and checks as in
- * a {@link Simulation}, and its provider and its clocks have more. After them, every order and
- * every action must end within a limited time. Then the money must be right.
- */
+/** Simulates one seed in which customers pay online. The cluster has the same faults and checks as in a {@link Simulation}, plus faults of the payment provider and the clocks. After the faults end, every order and every outbox action must finish within a time limit. Then all charges and refunds must be correct. */
 final class PaymentSimulation {
   /** The provider and the clocks stay bad for so much longer than the cluster. */
   private static final long LONGER_MICROS = 4 * Timeline.SECOND;

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The result of running one seed with its steps as text.
+ * The result of running one seed again with a text trace of its steps.
  *
  * @param violation the violation, if there was one
  * @param steps number of lines in the trace

@@ -30,11 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/**
- * One run of one seed in which the whole cluster is lost and restored from a backup, with the real
- * SQLite code. The clients keep their tokens, which may name more than the backup holds. Every
- * order in the backup must still be there, and every client must be able to go on.
- */
+/** Simulates one seed in which the whole cluster is lost and restored from a backup, with the real SQLite code. The clients keep their tokens, which may refer to updates that are missing from the backup. Every order in the backup must still exist, and every client must be able to continue. */
 final class RestoreSimulation {
   private static final int CLIENTS = 4;
   private static final int INCARNATIONS_LATER = 5000;

@@ -15,11 +15,7 @@ import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * Runs a seed as campaigns do. Every seed runs in memory. Every twentieth runs once more with the
- * real SQLite code, and must take exactly the same steps. Another one of every twenty also restores
- * a cluster from a backup. Every third has a second run, in which people pay online.
- */
+/** Runs all simulations of one seed. Every seed runs in memory. Every twentieth seed runs again with the real SQLite code, and must take exactly the same steps. A different seed in every twenty also restores a cluster from a backup. Every third seed has a second run, in which customers pay online. */
 final class SeedRun {
   static final int SQLITE_EVERY = 20;
   static final int PAYMENTS_EVERY = 3;

@@ -30,11 +30,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/**
- * One run of one seed. First there are faults and load, with every check after every step. Then all
- * faults end. From then on, within a limited time, every call must be answered, all replica
- * managers must become equal, and all logs must become empty.
- */
+/** Simulates a cluster for one seed. The first phase has faults and load, and runs every check after every step. Then all faults end. Within a time limit, every call must be answered, all replica managers must converge, and all logs must become empty. */
 public final class Simulation {
   private static final long FAULTS_BEGIN_MICROS = Timeline.SECOND / 2;
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Lets a world run until something has happened that must happen in time. */
+/** Runs the simulated cluster until a condition is true, and fails if that takes too long. */
 record Waits(World world) {
   private static final long SLICE_MICROS = 100 * Timeline.MILLI;
 

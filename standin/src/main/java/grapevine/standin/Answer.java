@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Supplier;
 
 /**
- * An answer of the API.
+ * A response of the simulated Stripe API.
  *
  * @param body always the same, because it reads only records. A stored answer shares them with the
  *     ledger, and so needs far less memory than its text

@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all calls of Stripe's API share: key, version, account, idempotency and mishaps. */
+/** The handling that all calls to the simulated Stripe API share: API key, version, account, idempotency and injected faults. */
 final class Api {
   private static final Logger LOG = LoggerFactory.getLogger(Api.class);
   private static final Answer ERROR =
@@ -54,7 +54,7 @@ final class Api {
   }
 
   /**
-   * @param key of idempotency; null if there is none
+   * @param key the idempotency key; null if there is none
    */
   private record Running(
       Exchange exchange, Call.Match match, String account, String key, Form form, Mishap mishap) {}

@@ -3,7 +3,7 @@ package grapevine.standin;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The calls of Stripe's API that the stand-in knows. */
+/** The operations of Stripe's API that the stand-in supports. */
 public enum Call {
   OPEN("POST /v1/checkout/sessions"),
   READ("GET /v1/checkout/sessions/(\\w+)"),

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.io.Content;
 
-/** The controls over HTTP, for scripts. They need the key. {@link #HELP} lists them. */
+/** The HTTP endpoints with which scripts control the stand-in. They require the API key. {@link #HELP} lists them. */
 record Controls(String key, Ledger ledger, Mishaps mishaps, Events events) {
   static final String PATH = "/control/";
   static final String HELP =

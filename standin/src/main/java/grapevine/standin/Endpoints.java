@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * What each call takes and does. Its parameters are checked first and apart, because Stripe stores
- * no answer under a key of idempotency until the work has begun.
- */
+/** The parameters and the behaviour of each Stripe operation. Parameters are validated in a separate first step, because Stripe stores no response for an idempotency key until the operation has started. */
 record Endpoints(Ledger ledger, String baseUrl) {
   private static final long PENCE_MIN = 30;
   private static final long PENCE_MAX = 99_999_999;

@@ -13,7 +13,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** One request, and the ways to answer it. Any thread may answer, once. */
+/** One HTTP request, and the methods that respond to it. Any thread may send the response, but only once. */
 record Exchange(Request request, Response response, Callback done) {
   private static final int BODY_BYTES_MAX = 16_384;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The parameters of one call. Reading one removes it, so that the unknown ones are left. */
+/** The form parameters of one API call. Reading a parameter removes it, so that only unknown parameters remain. */
 final class Form {
   private static final int METADATA_MAX = 50;
   private static final int METADATA_KEY_MAX = 40;

@@ -9,7 +9,7 @@ import java.util.Locale;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.util.StringUtil;
 
-/** The page on which a customer pretends to pay. It has no script, and asks for no card. */
+/** The checkout page on which a customer makes a simulated payment. It has no JavaScript, and does not ask for card details. */
 record HostedPage(Ledger ledger) {
   static final String PATH = "/pay/";
   private static final String FRAME = resource("page.html");

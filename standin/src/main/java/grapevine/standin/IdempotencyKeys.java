@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The first answer to each key of an account, for a day. A restart forgets them. Thread-safe. */
+/** Stores the first response for each account's idempotency keys for one day. A restart forgets them. Thread-safe. */
 final class IdempotencyKeys {
   private static final int LENGTH_MAX = 255;
 

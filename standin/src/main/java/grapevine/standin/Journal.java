@@ -18,11 +18,7 @@ import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the ledger across restarts: each change adds the whole payment as a line of JSON. It
- * outlives a killed process, but it is not synced, since no money depends on it. The ledger's lock
- * guards it.
- */
+/** Persists the ledger across restarts: each change appends the whole payment as a line of JSON. The file survives a killed process, but is not synced, because no real money depends on it. Guarded by the ledger's lock. */
 final class Journal implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
   private static final int SPARE_LINES = 1_000;

@@ -12,11 +12,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/**
- * All payments, and Stripe's rules for them. The public methods do what customers, banks and people
- * in the dashboard do. Their {@code id} is that of a session, of a PaymentIntent, or of Grapevine's
- * order. They throw a {@link Refusal} if the payment does not allow it. Any thread may call it.
- */
+/** All payments in the stand-in, and Stripe's rules for them. The public methods simulate the actions of customers, banks and dashboard users. Their {@code id} is the id of a Checkout Session, a PaymentIntent or a Grapevine order. They throw a {@link Refusal} if the payment's state does not allow the action. Thread-safe. */
 public final class Ledger {
   /** Beyond this, the oldest payment is forgotten. */
   static final int PAYMENTS_MAX = 150_000;

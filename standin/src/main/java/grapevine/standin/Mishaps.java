@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
-/** What goes wrong with calls of the API. The hosted page goes on working. Thread-safe. */
+/** The faults to inject into calls to the simulated Stripe API. The checkout page is not affected. Thread-safe. */
 public final class Mishaps {
   private static final int WAITING_MAX = 1_000;
 

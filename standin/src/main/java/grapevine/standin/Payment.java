@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * One Checkout Session with its PaymentIntent, charge, refunds and dispute.
  *
- * @param token what the ids of all these have in common
- * @param account empty for the key's own
+ * @param token the part that the ids of all these objects share
+ * @param account empty for the API key's own account
  * @param triedAtMillis when the PaymentIntent was made; null until the customer tries to pay
  * @param paidAtMillis null until a card is accepted
  * @param dispute null if there is none
@@ -36,7 +36,7 @@ public record Payment(
     LAPSED
   }
 
-  /** What the session was made with. {@code description} and {@code cancelUrl} may be null. */
+  /** The parameters that the Checkout Session was created with. {@code description} and {@code cancelUrl} may be null. */
   public record Terms(
       long pence,
       String name,

@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Payments as Stripe's objects. {@code expand} holds paths such as {@code latest_charge.refunds}.
- * What is not expanded is only an id, or absent.
- */
+/** Renders payments as Stripe's JSON objects. {@code expand} contains paths such as {@code latest_charge.refunds}. An object that is not expanded appears only as an id, or is absent. */
 final class Shapes {
   static final String VERSION = "2025-12-15.clover";
   private static final int EMBEDDED_REFUNDS_MAX = 10;

@@ -11,7 +11,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The newest payments, and the indexes that keep each call cheap. The ledger's lock guards it. */
+/** Stores the newest payments, with indexes that keep each API call fast. Guarded by the ledger's lock. */
 final class Shelf {
   private static final Comparator<Entry> BY_TIME =
       Comparator.comparingLong(Entry::atMillis).thenComparing(Entry::id);
@@ -29,7 +29,7 @@ final class Shelf {
     DISPUTES
   }
 
-  /** An object of Stripe in a list. */
+  /** A Stripe object in a list response. */
   record Entry(long atMillis, String id) {}
 
   private record ListName(String account, Kind kind) {}

@@ -1,6 +1,2 @@
-/**
- * A stand-in for Stripe that moves no money. It is written from Stripe's documentation and the
- * sources of its library, and shares no code with our client of Stripe. It refuses whatever it does
- * not know, so that a call that passes here uses only what is documented.
- */
+/** A stand-in (fake server) for Stripe that moves no money. It is written from Stripe's documentation and the source of Stripe's library, and shares no code with Grapevine's Stripe client. It rejects unknown calls and parameters, so a call that succeeds here uses only documented features. */
 package grapevine.standin;

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * A guest, the token of its newest answer, and its orders. As text it is one line with spaces
- * between the fields, which {@code orders.lua} reads.
- */
+/** A guest customer, with their latest token and their orders. Its text form is one line of space-separated fields, which {@code orders.lua} reads. */
 record Customer(String guest, String token, List<String> orders) {
   Customer {
     orders = List.copyOf(orders);

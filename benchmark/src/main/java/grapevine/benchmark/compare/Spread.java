@@ -3,7 +3,7 @@ package grapevine.benchmark.compare;
 import java.util.Collection;
 import java.util.List;
 
-/** The median, the least and the highest of some figures. */
+/** The median, minimum and maximum of a set of measurements. */
 record Spread(double median, double min, double max) {
   static Spread of(Collection<Double> figures) {
     if (figures.isEmpty()) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The webhooks of one order: each acknowledged step is due to be told to its restaurant. */
+/** Tracks the webhooks expected for one order: the restaurant must receive one for each acknowledged step. */
 final class Announcements {
   private final Tally tally;
   private final Map<Step, Long> sentNanos = new EnumMap<>(Step.class);

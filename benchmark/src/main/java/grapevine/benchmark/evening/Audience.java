@@ -20,10 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The people of the evening, with their devices and streams. A release without {@code /v1/events}
- * gets its streams of whole pages, as its own pages open them: two for a courier, without an area.
- */
+/** The simulated users of the benchmark, with their devices and event streams. For a release without {@code /v1/events}, they open streams of whole lists, as that release's web pages do: two per courier, with no area filter. */
 final class Audience {
   private static final int OFFERS_MAX = 50;
   private static final int LIST_MAX = 1_000;

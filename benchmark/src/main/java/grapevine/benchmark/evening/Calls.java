@@ -17,10 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Sends requests over kept connections. Like the client library, it repeats a request that was
- * refused for now or not answered: with the same key, at the next front end, after Retry-After.
- */
+/** Sends requests over keep-alive connections. Like the client library, it retries a request that was temporarily rejected or got no response. The retry uses the same idempotency key and the next front end, and respects Retry-After. */
 final class Calls {
   private static final long CALL_MILLIS_MAX = 30_000;
   private static final long TRY_MILLIS_MAX = 10_000;
@@ -139,7 +136,7 @@ final class Calls {
     return value == null ? null : new String(value, StandardCharsets.ISO_8859_1);
   }
 
-  /** One try of a call, at the front end that its client uses now. */
+  /** One attempt at a call, at the front end that its client uses now. */
   private final class Try extends Exchange {
     private final Call call;
     private final FrontEndAddress frontEnd;

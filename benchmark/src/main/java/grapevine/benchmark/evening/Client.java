@@ -3,7 +3,7 @@ package grapevine.benchmark.evening;
 import grapevine.benchmark.http.FrontEndAddress;
 import java.util.List;
 
-/** One person's device: who they are, and which front end they use until it fails them. */
+/** One user's device: the user's identity, and the front end that the device uses until a request to it fails. */
 final class Client {
   private final String identity;
   private final List<FrontEndAddress> frontEnds;

@@ -19,10 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A cluster in a data directory, run by the scripts of one clone. Closing it, or ending this
- * program, stops what was started here and deletes a temporary directory. Thread-safe.
- */
+/** A cluster in a data directory, run by the scripts of one git clone. Closing this object, or exiting this program, stops the processes that it started and deletes the directory if it is temporary. Thread-safe. */
 final class Cluster implements AutoCloseable {
   static final Path PROJECT = Path.of(System.getProperty("grapevine.project", "."));
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Switches online payments on, and gives each restaurant a Stripe account and a webhook. */
+/** Enables online payments, and gives each restaurant a Stripe account and a webhook. */
 final class Connecting {
   /** A cold front end may admit no more. */
   private static final int AT_ONCE = 16;

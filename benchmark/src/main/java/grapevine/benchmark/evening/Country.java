@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** The towns, restaurants and people of the evening. The same sizes give the same country. */
+/** Generates the towns, restaurants and users of the benchmark. The same sizes always produce the same data. */
 final class Country {
   static final int TOWNS_MAX = 40;
   static final long DELIVERY_FEE_PENCE = 199;
@@ -51,10 +51,10 @@ final class Country {
       RestaurantProfile profile,
       List<MenuDish> menu) {}
 
-  /** The courier looks for offers within these metres of the postcode. */
+  /** The courier watches for delivery offers within this many metres of the postcode. */
   record Courier(int number, Account account, String postcode, int metres) {}
 
-  /** What somebody orders where, and the courier of that town who will bring it. */
+  /** An order: its contents, its restaurant, and the local courier who will deliver it. */
   record Meal(
       Restaurant restaurant,
       Courier courier,

@@ -17,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * One evening at a running cluster: opens the streams, orders at one rate after another, checks.
- */
+/** Simulates a busy evening on a running cluster: opens the event streams, places orders at each rate in turn, and checks the results. */
 final class Evening {
   private static final int OPENING_AT_ONCE = 32;
   private static final long OPENING_MILLIS_MAX = 300_000;

@@ -25,11 +25,11 @@ import picocli.CommandLine.Spec;
     usageHelpWidth = 120,
     description = {
       "",
-      "Starts a cluster of its own (one front end, three replica managers) and takes whole orders to the door, while all kitchens, couriers and customers watch their streams. Use an otherwise idle machine; it takes about eight minutes.",
+      "Starts its own cluster (one front end, three replica managers) and takes orders from placement to delivery, while all kitchens, couriers and customers watch their event streams. Use an otherwise idle machine; it takes about eight minutes.",
       "",
-      "A step holds if 99 %% of its orders are delivered, 99 %% of its calls take under 0.5 s, and kitchens see 99 %% of its orders within 1 s. At the end, every acknowledged order is read back, and every screen is compared with what GET returns. The last line is the highest rate that held.",
+      "Each step runs at one order rate. The cluster holds (sustains) that rate if 99 %% of the orders are delivered, 99 %% of the calls take under 0.5 s, and kitchens see 99 %% of the orders within 1 s. At the end, every acknowledged order is read back, and every live order list is compared with what GET returns. The last line is the highest rate that held.",
       "",
-      "With payments, the kitchen's second counts from the payment. Also, 99 %% of the payment pages must come within 2 s of the order, and 99 %% of the webhooks within 5 s of their step. The check then compares each order with the stand-in's ledger, and with the webhooks that have arrived.",
+      "With payments, the kitchen's 1 s limit counts from the payment. Also, 99 %% of the payment pages must come within 2 s of the order, and 99 %% of the webhooks within 5 s of their step. The check then compares each order with the stand-in's ledger, and with the webhooks that have arrived.",
       ""
     },
     footerHeading = "%nExamples:%n",
@@ -55,7 +55,7 @@ public final class EveningMain implements Callable<Integer> {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "This text.")
+      description = "Print this help.")
   private boolean isHelpWanted;
 
   /**

@@ -24,13 +24,13 @@ final class EveningOptions {
       splitSynopsisLabel = ",",
       defaultValue = "25,50,100,150,200,250",
       description =
-          "Whole orders a second, one step for each; two misses end the run. Default: ${DEFAULT-VALUE}")
+          "Whole orders a second, one step for each rate; the run ends after two steps fail. Default: ${DEFAULT-VALUE}")
   List<Double> rates;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
-      description = "Of each step. Default: ${DEFAULT-VALUE}")
+      description = "Duration of each step. Default: ${DEFAULT-VALUE}")
   int seconds = 30;
 
   @Option(
@@ -39,7 +39,7 @@ final class EveningOptions {
       description = "Seconds before the first step. Default: ${DEFAULT-VALUE}")
   int warmUpSeconds = 180;
 
-  @Option(names = "--warm-up-rate", paramLabel = "N", description = "Default: the first rate")
+  @Option(names = "--warm-up-rate", paramLabel = "N", description = "Orders a second during the warm-up. Default: the first rate")
   Double warmUpRate;
 
   @Option(
@@ -53,17 +53,17 @@ final class EveningOptions {
       paramLabel = "N",
       split = ",",
       splitSynopsisLabel = ",",
-      description = "The rates of the evening with payments. Default: those of --rates")
+      description = "The rates for the run with payments. Default: those of --rates")
   List<Double> paymentsRates;
 
-  @Option(names = "--payments-only", description = "Like --payments, without the plain evening.")
+  @Option(names = "--payments-only", description = "Like --payments, but skip the run without payments.")
   boolean hasOnlyPayments;
 
   @Option(
       names = "--photos",
       paramLabel = "N",
       description =
-          "During each step, owners upload N photos of 12 megapixels, 20 each, and give them to dishes. Give --seconds half of N or more, so that they end within the step. Default: none")
+          "During each step, owners upload N photos of 12 megapixels, 20 each, and assign them to dishes. Set --seconds to at least N/2, so that the uploads finish within the step. Default: none")
   int photos;
 
   @Option(names = "--towns", paramLabel = "N", description = "Default: ${DEFAULT-VALUE}")
@@ -72,32 +72,32 @@ final class EveningOptions {
   @Option(
       names = "--restaurants",
       paramLabel = "N",
-      description = "Each has a stream. Default: ${DEFAULT-VALUE}")
+      description = "How many; each has an event stream. Default: ${DEFAULT-VALUE}")
   int restaurants = 1_000;
 
   @Option(
       names = "--couriers",
       paramLabel = "N",
-      description = "Each has a stream. Default: ${DEFAULT-VALUE}")
+      description = "How many; each has an event stream. Default: ${DEFAULT-VALUE}")
   int couriers = 2_000;
 
   @Option(
       names = "--history",
       paramLabel = "N",
-      description = "Finished orders of the last 90 days. Default: none")
+      description = "Number of finished orders in the last 90 days. Default: none")
   int history;
 
   @Option(
       names = "--retention",
       description =
-          "The orders of --history are over 13 months old. After the warm-up, retention is switched on, and steps at the one rate go on until its erasure is complete, or for an hour. This uses the data up.")
+          "Make the orders of --history over 13 months old, and enable data retention after the warm-up. Steps at a single rate continue until the erasure is complete, for at most an hour. The data cannot be reused afterwards.")
   boolean hasRetention;
 
   @Option(
       names = "--open",
       paramLabel = "N",
       description =
-          "Orders that stay open. One in 25 is an offer, for 22 hours after the data is prepared. Default: none")
+          "Number of orders that stay open. One in 25 is offered to couriers, for 22 hours after the data is prepared. Default: none")
   int open;
 
   @Option(
@@ -128,7 +128,7 @@ final class EveningOptions {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Keep the cluster's data and logs in DIR. Later runs with the same sizes use them again. If a cluster runs there, it is measured and left running. The evening with payments uses the data up, and the plain one before it gets its own.")
+          "Keep the cluster's data and logs in DIR. Later runs with the same sizes use them again. If a cluster runs there, it is measured and left running. The data cannot be reused after a run with payments, so the run without payments gets separate data.")
   Path data;
 
   @Option(
@@ -192,7 +192,7 @@ final class EveningOptions {
             + " in --rates");
     require(
         !hasRetention || (before == null && victims.isEmpty() && !measuresPayments()),
-        "--retention goes with none of --before, --kill and --payments");
+        "--retention cannot be combined with --before, --kill or --payments");
     require(
         !isOnlyPreparing || (data != null && before == null),
         "--prepare-only needs --data, and no --before");

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads one HTTP answer of server-sent events, from pieces that may end anywhere. */
+/** Parses one HTTP response of server-sent events, from chunks that may end at any byte. */
 final class EventParser {
   private static final Pattern RETRY_AFTER = Pattern.compile("\r\nretry-after: *(\\d{1,6})");
   private static final int STATUS_AT = "HTTP/1.1 ".length();

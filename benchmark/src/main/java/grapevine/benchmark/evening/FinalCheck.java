@@ -20,10 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Compares every screen with what GET returns, and reads every acknowledged order back. News may
- * come late, so what differs is looked at again for a while.
- */
+/** Compares every live order list with the result of a GET request, and reads back every acknowledged order. Events may arrive late, so differences are checked again for a while. */
 final class FinalCheck {
   private static final int AT_ONCE = 16;
   private static final long SETTLE_MILLIS = 2_000;
@@ -37,7 +34,7 @@ final class FinalCheck {
   private final Set<Look> open = new LinkedHashSet<>();
   private int running;
 
-  /** One thing to check, and what was found last. */
+  /** One item to check, and its latest result. */
   private abstract class Look {
     Outcome outcome = Outcome.NOT_READ;
     String detail = "the check ran out of time";

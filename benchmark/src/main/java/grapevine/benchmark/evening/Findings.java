@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the checks of a run have found: how often each outcome, and examples of the bad ones. */
+/** The results of a benchmark run's checks: a count for each outcome, and examples of the failures. */
 final class Findings {
   private static final int EXAMPLES_MAX = 5;
 

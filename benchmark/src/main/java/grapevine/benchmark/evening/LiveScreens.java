@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
-/**
- * One event stream, and the screens that it feeds. When it is refused or lost it opens again at the
- * next front end, with Last-Event-ID, after Retry-After and a random pause that grows.
- */
+/** One event stream, and the order lists that it updates. When the stream is rejected or lost, it reconnects to the next front end with Last-Event-ID. It first waits for Retry-After plus a random, growing backoff. */
 final class LiveScreens implements Loop.Reader, EventParser.Listener {
   private static final long PAUSE_MILLIS_FIRST = 2_000;
   private static final int DOUBLINGS_MAX = 3;

@@ -38,11 +38,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Writes the operations that were executed before the evening: accounts, restaurants, finished
- * orders and orders that stay open. {@code benchmark/evening/WriteBackup.java} reads them. Through
- * HTTP, passwords alone would take minutes, and a million orders an hour.
- */
+/** Generates the operations that precede the benchmark: accounts, restaurants, finished orders and orders that stay open. {@code benchmark/evening/WriteBackup.java} reads them. Through HTTP, hashing the passwords alone would take minutes, and a million orders would take an hour. */
 final class Past {
   static final int HISTORY_DAYS = 90;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** What an evening with payments has outside the cluster, and the checks of what arrives there. */
+/** The external services of a benchmark run with online payments (the Stripe stand-in and the webhook receiver), and the checks of what they receive. */
 final class Payments {
   private static final long POLL_MILLIS = 100;
   private static final long SETTLE_MILLIS = 2_000;

@@ -14,11 +14,7 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/**
- * Photos as phones make them: 12 megapixels, 2 to 4 MB, and every second one on its side. Hundreds
- * of files would fill the heap, so each is one of a few scenes with a table of quantisation of its
- * own. That changes its pixels, so the cluster stores each one anew. Thread-safe.
- */
+/** Generates photos like those from a phone: 12 megapixels, 2 to 4 MB, and every second one rotated. Hundreds of files would fill the heap, so each photo is one of a few scenes with its own quantisation table. The table changes the pixels, so the cluster stores each photo as a new one. Thread-safe. */
 final class PhonePhotos {
   static final int SCENES = 6;
 

@@ -26,11 +26,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import grapevine.benchmark.load.LatencyHistogram;
 
-/**
- * Owners upload photos as the kitchen's page does: each sends 20 in turn, and gives them to dishes.
- * They begin one after another, spread over a step. They have threads of their own, because the
- * {@link Loop} sends only what fits into a socket's buffer.
- */
+/** Simulates owners who upload photos as the kitchen page does: each uploads 20 in sequence, and assigns them to dishes. Their start times are spread over a load step. Each owner has a thread, because the {@link Loop} sends only requests that fit into a socket's buffer. */
 final class PhotoUploads {
   private static final int PHOTOS_PER_OWNER = 20;
   private static final int OWNERS_AT_ONCE = 8;

@@ -21,10 +21,7 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * The tills of all restaurants: it takes webhooks on loopback, on one thread of its own. It checks
- * every signature by the Standard Webhooks specification, without the library that has made it.
- */
+/** Receives the webhooks of all restaurants on the loopback interface, on its own thread. It verifies every signature according to the Standard Webhooks specification, without using the library that created the signature. */
 final class Receiver implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final String HMAC = "HmacSHA256";

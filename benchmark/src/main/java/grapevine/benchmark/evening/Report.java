@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Prints the results for people, each as soon as it is known. */
+/** Prints each benchmark result as readable text, as soon as the result is known. */
 record Report(PrintStream out) {
   private static final String ROW = "%-4s %6s %7s %6s %8s  %15s %15s %15s %15s  %5s %8s %9s%n";
 

@@ -17,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Switches retention on, follows its erasure, and compares samples of the history before and after.
- */
+/** Enables data retention, waits for the resulting erasure, and compares samples of the old orders before and after it. */
 final class RetentionRun {
   static final int MONTHS = 13;
 

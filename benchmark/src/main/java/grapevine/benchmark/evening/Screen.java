@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A list of orders as a client builds it from events. It notices when an order goes back. */
+/** A list of orders that a client builds from stream events. It detects when an order goes back to an earlier state. */
 final class Screen {
   /** An order that comes back wrongly does so soon. */
   private static final int DEPARTED_MAX = 64;
@@ -20,7 +20,7 @@ final class Screen {
   private boolean wasFull;
 
   /**
-   * What a screen shows.
+   * The query that defines an order list.
    *
    * @param name the parameter of {@code /v1/events}; null for a stream of whole pages
    * @param path where GET returns the same list

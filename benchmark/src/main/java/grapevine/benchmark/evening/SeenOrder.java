@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a screen keeps of an order.
+ * The fields of an order that a {@link Screen} keeps.
  *
  * @param courier null if nobody has claimed it
  * @param paymentUrl null unless the customer can pay there

@@ -3,7 +3,7 @@ package grapevine.benchmark.evening;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
- * What a prepared data directory holds. Everything in it follows from these numbers.
+ * The sizes of a prepared data set. These numbers determine all of its contents.
  *
  * @param history finished orders
  * @param open orders that stay open

@@ -17,7 +17,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
 
-/** The stand-in for Stripe. It is a process of its own, so that its processor time is known. */
+/** Runs the Stripe stand-in as a separate process, so that its CPU time can be measured. */
 final class StandInProcess implements AutoCloseable {
   final FrontEndAddress address;
   private final String key = secret("sk_test_");

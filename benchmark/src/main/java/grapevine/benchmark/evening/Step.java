@@ -6,7 +6,7 @@ import grapevine.ordering.webhooks.EventType;
 import java.util.List;
 import java.util.Locale;
 
-/** The steps of a whole order, in their sequence. */
+/** The steps in an order's life cycle, in sequence. */
 enum Step {
   PLACE(OrderStatus.PLACED, Actor.CUSTOMER, EventType.PLACED),
   ACCEPT(OrderStatus.ACCEPTED, Actor.RESTAURANT, EventType.ACCEPTED),

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What one rate has shown. Each wait for a screen counts from the moment when the step was sent.
+ * The measurements at one order rate. The latency of each stream event counts from when the request that caused it was sent.
  *
  * @param streamsOpen how many of the streams that stay all evening were open at the end
  * @param failures why orders were not delivered

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import grapevine.benchmark.load.LatencyHistogram;
 
-/** Counts what happens to the orders of one step. */
+/** Counts the outcomes and records the latencies of the orders in one load step. */
 final class Tally {
   final LatencyHistogram calls = new LatencyHistogram();
   final LatencyHistogram kitchens = new LatencyHistogram();

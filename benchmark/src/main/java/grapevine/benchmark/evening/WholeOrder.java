@@ -17,11 +17,9 @@ import java.util.stream.Collectors;
 import grapevine.benchmark.load.LatencyHistogram;
 
 /**
- * One order from the first look to the door. The kitchen accepts it only when its stream has shown
- * it. Each step carries the token of the one before, as if the people had told each other.
+ * Takes one order from browsing to delivery. The kitchen accepts the order only after its event stream has shown it. Each step carries the token of the previous step, as if the users had shared it.
  *
- * <p>A customer who pays online does what the page does: waits for the address on the stream,
- * leaves, pays, comes back, and asks. The kitchen's wait then counts from the payment.
+ * <p>A customer who pays online behaves like the web page: waits for the payment URL on the stream, closes the stream, pays, returns, and asks for the result. The kitchen's latency then counts from the payment.
  */
 final class WholeOrder implements Screen.Listener {
   static final DeliverTo DOOR = new DeliverTo("A. Customer", "1 High Street", null, "07700900123");

@@ -1,6 +1,2 @@
-/**
- * The program of {@code benchmark/evening.sh}: whole orders, while kitchens, couriers and customers
- * watch their streams. The generator shares the processors with the cluster, so everything runs on
- * the one thread of {@link grapevine.benchmark.http.Loop}, and events are searched, not parsed.
- */
+/** The program behind {@code benchmark/evening.sh}. It takes orders from placement to delivery, while kitchens, couriers and customers watch their event streams. The load generator shares the CPUs with the cluster, so everything runs on the single thread of {@link grapevine.benchmark.http.Loop}, and events are searched instead of parsed. */
 package grapevine.benchmark.evening;

@@ -14,10 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * Runs timers and reads all connections, on the thread that has made it. Both happen under this
- * object's lock, so another thread that holds the lock may send without waking the loop.
- */
+/** Runs timers and reads all connections, on the thread that created it. Both happen under this object's lock, so a different thread that holds the lock may send requests without waking the loop. */
 public final class Loop implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final long WAIT_MILLIS_MAX = 50;
@@ -35,7 +32,7 @@ public final class Loop implements AutoCloseable {
 
   private record Timer(long dueNanos, Runnable task) {}
 
-  /** Hears what happens on a connection, until the connection is closed. */
+  /** Receives the events of a connection, until the connection is closed. */
   public interface Reader {
     /** The bytes are valid during this call only. */
     void received(byte[] bytes, int count);

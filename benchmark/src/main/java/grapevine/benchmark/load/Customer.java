@@ -2,10 +2,7 @@ package grapevine.benchmark.load;
 
 import grapevine.benchmark.http.HttpAnswer;
 
-/**
- * What a client keeps between requests: its guest identity, its token and its newest order. Nobody
- * may change the arrays.
- */
+/** The state that a simulated client keeps between requests: its guest identity, its token and its newest order. The arrays must not be modified. */
 final class Customer {
   private static final int BAD_REQUEST = 400;
 

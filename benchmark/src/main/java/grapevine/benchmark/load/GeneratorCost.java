@@ -3,10 +3,7 @@ package grapevine.benchmark.load;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/**
- * Measures this process's own processor time per request after the warm-up. A cluster on the same
- * machine lacks that time.
- */
+/** Measures the load generator's own CPU time per request, after the warm-up. That time is not available to a cluster on the same machine. */
 final class GeneratorCost {
   private static final OperatingSystemMXBean PROCESS =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

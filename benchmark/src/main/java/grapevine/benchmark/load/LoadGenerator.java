@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs the steps of a load one after the other, with the same customers and connections. */
+/** Runs the steps of a load test in sequence, with the same customers and connections. */
 public final class LoadGenerator implements AutoCloseable {
   private static final int PREPARING_CONNECTIONS = 32;
   private static final long PREPARING_SECONDS_MAX = 60;

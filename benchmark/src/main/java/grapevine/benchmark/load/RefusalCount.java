@@ -1,4 +1,4 @@
 package grapevine.benchmark.load;
 
-/** The answers other than 2xx with one status and problem code. */
+/** Counts the non-2xx responses that have the same status and problem code. */
 public record RefusalCount(int status, String code, long count, Latency latency) {}

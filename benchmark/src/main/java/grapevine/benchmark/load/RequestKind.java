@@ -1,6 +1,6 @@
 package grapevine.benchmark.load;
 
-/** What a request does. */
+/** The kinds of requests that the load generator sends. */
 public enum RequestKind {
   PLACE,
   READ

@@ -2,7 +2,7 @@ package grapevine.benchmark.report;
 
 import java.util.Locale;
 
-/** Formats numbers for people, with three digits: these measurements are not more exact. */
+/** Formats numbers with three significant digits, because the measurements are no more precise than that. */
 public final class Figures {
   private static final double MICROS_A_MILLI = 1_000;
 

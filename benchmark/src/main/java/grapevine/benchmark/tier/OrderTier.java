@@ -20,10 +20,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * An HTTP service for the two API calls that are compared: placing and reading an order. I/O
- * threads read requests and write answers; worker threads wait for the store.
- */
+/** The baseline HTTP service that Grapevine is compared with. It has two API calls: place an order and read an order. I/O threads read requests and write responses; worker threads wait for the store. */
 final class OrderTier implements AutoCloseable {
   /** The number of worker threads, and so of connections to the store. */
   static final int WORKERS = 32;

@@ -1,6 +1,6 @@
 package grapevine.benchmark.tier;
 
-/** The store failed. The order may be stored or not. */
+/** Thrown when the order store fails. The order may or may not have been stored. */
 final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

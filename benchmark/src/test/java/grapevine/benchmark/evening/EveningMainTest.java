@@ -29,7 +29,7 @@ class EveningMainTest {
             "--retention --rates 25",
             "needs --history",
             "--retention --rates 25 --history 9 --kill",
-            "goes with none",
+            "--retention cannot be combined",
             "--prepare-only",
             "needs --data")
         .forEach(

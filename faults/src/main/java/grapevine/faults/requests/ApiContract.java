@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The operations of the contract that a front end serves as {@code /openapi.json}. */
+/** The operations in the OpenAPI document that a front end serves at {@code /openapi.json}. */
 final class ApiContract {
   private static final List<String> METHODS = List.of("get", "put", "post", "delete");
   private static final int SERVER_ERROR = 500;

@@ -3,10 +3,10 @@ package grapevine.faults.requests;
 import java.util.List;
 
 /**
- * Who sends a request.
+ * The identity with which a generated request is sent.
  *
  * @param headers that identify the caller; none for a guest
- * @param writes false for callers with so many rights that their writes could change the orders of
+ * @param writes false for callers with so many permissions that their writes could change the orders of
  *     others, which must stay as they are
  */
 public record Caller(String name, List<String> headers, boolean writes) {

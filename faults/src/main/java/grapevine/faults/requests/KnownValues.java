@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/**
- * Texts that the cluster has sent, by the name of their field. Without them hardly any request
- * would find the order or dish that it is about. Keeps a few of each. Thread-safe.
- */
+/** A few recent strings from the cluster's responses, for each field name. Without them, almost no generated request would refer to an existing order or dish. Thread-safe. */
 final class KnownValues {
   private static final int KEPT = 64;
   private static final int CHARS_MAX = 400;
@@ -18,7 +15,7 @@ final class KnownValues {
   private static final String ID = "id";
   private static final String ORDER_PREFIX = "o-";
 
-  /** Each is a ring: a new value takes the place of the oldest. */
+  /** A ring buffer: a new value replaces the oldest one. */
   private static final class Ring {
     private final String[] values = new String[KEPT];
     private int count;

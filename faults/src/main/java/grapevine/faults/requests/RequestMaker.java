@@ -13,10 +13,7 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Makes requests from the contract. Half of them are valid, as far as the contract says it. Their
- * head is always well-formed HTTP and their length is right, so each must be answered.
- */
+/** Generates requests from the OpenAPI contract. Half of them are valid according to the contract. Their headers are always well-formed HTTP and their length is correct, so each must get a response. */
 final class RequestMaker {
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
   private static final byte[] MENU =

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Makes JSON values that a schema of the contract allows, and such that are nearly right. */
+/** Generates JSON values that match a schema of the OpenAPI contract, and values that almost match it. */
 final class SchemaValues {
   private static final int DEPTH_MAX = 8;
   private static final int ITEMS_MAX = 3;

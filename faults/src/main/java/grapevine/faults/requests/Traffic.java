@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends a number of requests over a few connections, and judges each answer. */
+/** Sends generated requests over a few connections, and checks each response. */
 public final class Traffic {
   private static final int PATIENCE_MILLIS = 60_000;
   private static final int SERVER_ERROR = 500;

@@ -1,5 +1,2 @@
-/**
- * Makes requests from the contract, valid, nearly valid and wild ones, and sends them to a running
- * cluster over plain sockets, because HTTP clients refuse to send most of them.
- */
+/** Fuzzes the API: generates valid, almost valid and random requests from the OpenAPI contract. It sends them to a running cluster over raw sockets, because HTTP clients refuse to send most of them. */
 package grapevine.faults.requests;

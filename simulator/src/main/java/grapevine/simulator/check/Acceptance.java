@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * R6: a replica manager accepts an update only if it has executed everything the update depends on,
- * or has made a record of that itself. Otherwise its later records would have to wait for records
- * of others. Checked at the end of a step, when everything that the step executed is known.
- */
+/** Checks rule R6: a replica manager accepts an update only if it has executed all of the update's dependencies, or has created their records itself. Otherwise its later records would have to wait for the records of other members. The check runs at the end of a step, when all updates that the step executed are known. */
 public final class Acceptance extends Checker<Acceptance.Replica> {
 
   private final KnownMembers knownMembers;

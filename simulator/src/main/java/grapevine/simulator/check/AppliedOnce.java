@@ -4,10 +4,7 @@ import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 
-/**
- * Invariant 8: a replica manager applies each call id only once, and reconciles further records
- * only with an applied one. After a crash it may apply again what the crash undid.
- */
+/** Checks invariant 8: a replica manager applies each call id only once, and reconciles duplicate records only with a record that it has applied. After a crash it may apply the rolled-back updates again. */
 public final class AppliedOnce extends Checker<ReplicaModel> {
 
   public AppliedOnce() {

@@ -6,10 +6,7 @@ import grapevine.protocol.ReplicaReport;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * R19: a front end is ready to call every active and reachable replica manager within a second,
- * however links, reports and lists of members arrive.
- */
+/** Checks rule R19: within a second, a front end is ready to call every active and reachable replica manager. This must be true in whatever order link changes, status reports and member lists arrive. */
 public final class AskedInTime implements Probe {
   private static final long LIMIT_MICROS = 1_000_000;
 

@@ -11,11 +11,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * R6, R7 and invariant 6: a held call is answered at the latest with the commit after the tick of
- * its deadline, or after everything it depends on is executed. Replies leave only after that
- * commit, so a call that is still held is noticed at the next commit.
- */
+/** Checks rules R6 and R7 and invariant 6: a held-back call is answered no later than the first commit after its deadline, or after all its dependencies are executed. Replies are sent only after that commit, so an overdue call is detected at the next commit. */
 public final class CallDeadlines implements Probe {
   private static final String DEADLINE = "deadline";
   private static final String COVERED = "held-though-covered";

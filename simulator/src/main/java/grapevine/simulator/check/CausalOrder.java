@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Invariant 18: no update is executed before its causal past, which is its {@code prev} and all
- * earlier records of its origin. Checked at the end of a step, when everything that the step logged
- * is known.
- */
+/** Checks invariant 18: no update is executed before its causal dependencies, which are its {@code prev} and all earlier records of its origin. The check runs at the end of a step, when all records that the step logged are known. */
 public final class CausalOrder extends Checker<ReplicaModel> {
 
   private final KnownMembers knownMembers;

@@ -25,10 +25,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * R27: works out which updates come before an erasure, from who took them and what that member had
- * executed by then. It reads nothing that the erasures have left in the state.
- */
+/** Computes which updates are ordered before an erasure (rule R27). The model uses only which member accepted each update, and what that member had executed at the time. It does not read the state that the erasures wrote. */
 final class Cuts implements Probe {
   private static final Payload DONE = Payload.of(Json.bytes(ForcedResult.DONE));
 

@@ -11,13 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * R6a: only a degraded replica manager may show records that no other disk has. It must be degraded
- * while all its links are down, or when one of its own records has waited too long for another
- * disk. It may stay degraded until a report confirms more of its records, or none of them waits.
- * {@link VisibleAtTwo} makes an exception for degraded replica managers, so this checks which may
- * be degraded. It checks only clusters that tolerate the loss of one disk.
- */
+/** Checks when a replica manager is in degraded mode, in which it may show records that are on no other disk (rule R6a). It must be degraded while all its links are down, or when one of its own records has waited too long for a second disk. It may stay degraded until a status report confirms more of its records, or no record is waiting. {@link VisibleAtTwo} exempts degraded replica managers, so this class checks that the exemption is justified. It checks only clusters that tolerate the loss of one disk. */
 public final class DegradedState extends Checker<DegradedState.Replica> {
   private static final int AFTER_TICKS = ReplicaSettings.standard(List.of()).degradedAfterTicks();
 

@@ -26,11 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/**
- * The orders, their events and their claims that one replica manager has committed, and the lists
- * of open work that follow from them. When a row of an order changes, the order is put together
- * again from a scan of all rows.
- */
+/** A model of the orders, order events and delivery claims that one replica manager has committed, and of the resulting lists of open orders. When a row of an order changes, the model rebuilds the order from a scan of all rows. */
 final class ExecutedOrders {
   private static final Comparator<Row> SMALLER =
       Comparator.comparingLong(Row::lamport).thenComparingLong(Row::contentHash);

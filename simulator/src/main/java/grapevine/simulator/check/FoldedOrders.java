@@ -15,10 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Invariant 30 for the orders that a replica manager keeps in memory: each is what its committed
- * rows give when they are folded from scratch.
- */
+/** Checks invariant 30 for a replica manager's in-memory order cache: each cached order equals the order rebuilt from its committed rows. */
 final class FoldedOrders {
   /** The call ids of the facts of every order that any operation has named. */
   private final Map<CallId, List<CallId>> orders = new LinkedHashMap<>();

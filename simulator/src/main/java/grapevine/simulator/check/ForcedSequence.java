@@ -17,12 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * R20 to R23 and invariants 19, 20 and 27: all replica managers execute the same forced commands in
- * the same sequence and with the same results. No command is executed before its past, or proposed
- * before enough others hold that past. A joining member makes no records. No record of a retired
- * member above its cut is executed.
- */
+/** Checks rules R20 to R23 and invariants 19, 20 and 27: all replica managers execute the same forced commands in the same sequence and with the same results. No command is executed before its dependencies, or proposed before enough other members have stored those dependencies. A joining member creates no records. No record of a retired member above its cut is executed. */
 public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
 
   private final int tolerated;

@@ -9,11 +9,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * R2 and invariants 13, 14, 16: the timestamps match exactly the records that are executed and
- * logged. They have no gaps and never fall, not even in a crash. A further record of an executed
- * call id counts as executed.
- */
+/** Checks rule R2 and invariants 13, 14 and 16: a replica manager's timestamps match exactly the records that it has executed and logged. The timestamps have no gaps and never decrease, even in a crash. A duplicate record of an executed call id counts as executed. */
 public final class GaplessPrefix extends Checker<GaplessPrefix.Replica> {
 
   public GaplessPrefix() {

@@ -1,9 +1,6 @@
 package grapevine.simulator.check;
 
-/**
- * A promise of the protocol was broken. {@link #invariant} is its short name, such as {@code
- * output-rule}.
- */
+/** Thrown when a checker finds that an invariant of the protocol is violated. {@link #invariant} is the invariant's short name, such as {@code output-rule}. */
 public final class InvariantViolated extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -15,12 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * The members as each replica manager knows them from the commands it has executed. Before the
- * first command all founders count, by name, even those not met yet. If a founder's disk was wiped,
- * the incarnation that held the records counts. It must get each event before the checkers that ask
- * it.
- */
+/** Tracks each replica manager's view of the cluster membership, from the commands that it has executed. Before the first command, all founding members count by name, even those that it has not met yet. If a founding member's disk was wiped, the incarnation that stored the records counts. This probe must receive each event before the checkers that query it. */
 final class KnownMembers implements Probe {
   private final int founders;
   private final Map<MemberId, View> views = new TreeMap<>();

@@ -9,10 +9,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * R9: the lamport of an update is above that of every record that its {@code prev} names. Clients
- * learn only of records that are on a disk, so this checker knows all of those.
- */
+/** Checks rule R9: the Lamport timestamp of an update is greater than that of every record in its {@code prev}. Clients learn only about records that are on a disk, so this checker knows all of those records. */
 public final class LamportOrder extends Checker<LamportOrder.Stamped> {
 
   public LamportOrder() {

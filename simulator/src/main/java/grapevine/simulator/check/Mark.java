@@ -1,10 +1,6 @@
 package grapevine.simulator.check;
 
-/**
- * A rare but important event that a campaign must reach often enough; otherwise the absence of
- * violations proves nothing. The number is its floor in a thousand seeds: about half of the usual
- * count, or less.
- */
+/** A rare but important event that the simulation must reach often enough; otherwise finding no violations proves nothing. Each constant has the minimum count for a thousand seeds, which is at most about half the usual count. */
 public enum Mark {
   QUERY_PARKED(2000),
   QUERY_RELEASED(1000),

@@ -28,11 +28,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Invariants 36 and 37. It searches for marked words and request hashes, and uses none of the code
- * that finds or blanks rows. A member's files keep all that it has ever logged or decided, until it
- * purges them. Then they keep what is still in its rows and its log.
- */
+/** Checks that no personal data remains after an erasure (invariants 36 and 37). It searches for unique marker words and request hashes, and uses none of the production code that finds or blanks rows. In this model, a member's files keep everything that it has ever logged or decided, until it purges them. After a purge they keep only its current rows and log. */
 public final class NothingLeft implements Probe {
   static final String LEFT = "not-erased";
   static final String TOO_MUCH = "erased-too-much";

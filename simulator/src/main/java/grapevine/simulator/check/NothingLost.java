@@ -8,10 +8,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * R5: no replica manager, however far behind, refuses a call because a record is lost when the
- * record's origin is a member and can still deliver it.
- */
+/** Checks rule R5: a replica manager never rejects a call because of a lost record while the record's origin is still a member and can deliver the record. This applies however far behind the replica manager is. */
 public final class NothingLost implements Probe {
   private final TreeSet<MemberId> stamping = new TreeSet<>(Set.of(MemberId.FORCED));
 

@@ -8,7 +8,7 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Value;
 import java.util.TreeMap;
 
-/** R26: no process ever executes an operation of a feature level that its release does not know. */
+/** Checks rule R26: a process never executes an operation of a feature level that its release does not support. */
 public final class NothingMisread implements Probe {
   private final TreeMap<MemberId, Integer> known = new TreeMap<>();
 

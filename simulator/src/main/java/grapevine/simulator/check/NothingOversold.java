@@ -16,11 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Invariant 31, for a restaurant with one limited dish, one voucher and one quarter of an hour.
- * Counts along with the forced sequence: an order gets what it needs exactly if that is left. Only
- * an order that can no longer be cancelled takes a count beyond its limit.
- */
+/** Checks that nothing is oversold (invariant 31), for a restaurant with one limited dish, one voucher and one 15-minute time slot. The checker keeps its own counts along the forced sequence: an order's reservation must succeed exactly when enough is left. Only an order that can no longer be cancelled may push a count past its limit. */
 public final class NothingOversold implements Probe {
   public static final String NAME = "reservations";
 
@@ -32,7 +28,7 @@ public final class NothingOversold implements Probe {
   // By F: what all orders have from that decision on.
   private final TreeMap<Long, Amount> taken = new TreeMap<>(Map.of(0L, Amount.NONE));
 
-  /** So many of each limited thing. */
+  /** A quantity of each limited resource. */
   public record Amount(int portions, int uses, int places) {
     public static final Amount NONE = new Amount(0, 0, 0);
 

@@ -42,11 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Invariant 33, for one restaurant whose staff are couriers. Follows the forced sequence, and says
- * how each decision about a link, a job, an approval, a password, a setting or a voucher must end,
- * and what queries must answer after it. It does not use the code of the real decisions.
- */
+/** A reference model of the administrative decisions for one restaurant whose staff are couriers (invariant 33). It follows the forced sequence and predicts the result of each decision about a link, job, approval, password, setting or voucher. It also predicts what queries must return afterwards. It shares no code with the real decisions. */
 public final class OfficeModel implements Probe {
   public static final String NAME = "office";
   public static final String RESTAURANT = "takeaway";

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Invariant 11: a dot always stands for the same record. This holds as soon as the record is on a
- * disk or was sent. If a crash undoes the transaction before that, the dot may be used again.
- */
+/** Checks invariant 11: a dot (a record's origin and sequence number) always identifies the same record. This applies as soon as the record is on a disk or has been sent. If a crash rolls back the transaction before that, the dot may be reused. */
 public final class OneBody implements Probe {
   private static final String NAME = "one-body";
 

@@ -9,10 +9,7 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 
-/**
- * R8 and invariants 10, 15, 17: a process sends only what its disk already holds. So no replica
- * manager ever has more of an origin's records than the origin itself.
- */
+/** Checks rule R8 and invariants 10, 15 and 17: a process sends only data that is already on its disk. As a result, no replica manager ever has more of an origin's records than the origin itself. */
 public final class OutputRule extends Checker<OutputRule.Disk> {
 
   public OutputRule() {

@@ -8,12 +8,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An update with personal data, as its author knows it. All its tries have the same marked word.
+ * An update that contains personal data, as its author sees it. All attempts at the update use the same unique marker word.
  *
- * @param word stands in each personal field of this update, and nowhere else
+ * @param word appears in each personal field of this update, and nowhere else
  * @param row the call id of the row that holds the word
- * @param persons the accounts and guests whose erasure removes it in any case
- * @param order the order with which it goes, which can be this update; null for none
+ * @param persons the accounts and guests whose erasure always removes this update
+ * @param order the order that this update is erased with, which can be the update itself; null for none
  */
 public record PersonalUpdate(
     Hash128 hash, String word, CallId row, List<String> persons, Order order) {

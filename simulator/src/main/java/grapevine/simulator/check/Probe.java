@@ -12,11 +12,7 @@ import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.disk.OpenLists;
 
-/**
- * Observes the events of all replica managers as they happen. A checker implements it, keeps its
- * own records of what it needs, trusts no other part of the program, and throws {@link
- * InvariantViolated}.
- */
+/** Observes the events of all replica managers as they happen. Each checker implements this interface, keeps its own records, trusts no other part of the program, and throws {@link InvariantViolated}. */
 public interface Probe {
   /**
    * A process has opened its disk. The core has not carried out the effects of {@code start} yet.

@@ -5,10 +5,10 @@ import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Refund;
 
 /**
- * A call of the payment provider, as it leaves a replica manager.
+ * A request that a replica manager sends to the payment provider.
  *
- * @param checkout null for a list
- * @param refund null unless it makes one
+ * @param checkout null for a list request
+ * @param refund null unless the request creates a refund
  */
 public record ProviderCall(Kind kind, Checkout checkout, Refund refund, Body body) {
   public enum Kind {
@@ -22,7 +22,7 @@ public record ProviderCall(Kind kind, Checkout checkout, Refund refund, Body bod
     REFUND
   }
 
-  /** Carries the call out. */
+  /** Performs the request. */
   public interface Body {
     Object at(PaymentProvider provider) throws PaymentProvider.Failure;
   }

@@ -5,10 +5,7 @@ import grapevine.protocol.Input;
 import grapevine.protocol.ReplicaManager;
 import java.util.List;
 
-/**
- * A replica manager says how many ticks will have no effect, and its process then sleeps. Here each
- * of these ticks is stepped, to see that it has none.
- */
+/** Checks that idle ticks really have no effect. A replica manager predicts how many ticks it will be idle, and its real process sleeps for that long. The simulator runs each of these ticks instead. */
 public final class QuietTicks {
   private QuietTicks() {}
 

@@ -25,11 +25,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/**
- * Invariant 35: each call that changes something at the provider, and each webhook or message, has
- * a reason in a record of the order, and two disks held that record before. It reads the records,
- * and never the book.
- */
+/** Checks invariant 35: every external side effect is caused by a record of the order that was already on two disks. Side effects are calls that change something at the payment provider, webhooks and messages. The checker reads the log records, never the payment record. */
 public final class ReasonsOnTwoDisks implements Probe {
   private static final String NAME = "reason-on-two-disks";
 

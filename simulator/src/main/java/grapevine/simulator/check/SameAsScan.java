@@ -30,11 +30,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * Invariant 30: the lists of open work are what a plain scan of the executed operations gives, and
- * an order's version stands for its rows and its claim. The lists are compared after every start,
- * and after every commit that changes a row or writes the tables. So are the {@link FoldedOrders}.
- */
+/** Checks invariant 30: the indexed lists of open orders equal the result of a full scan of the executed operations, and an order's version identifies its rows and its delivery claim. The lists are compared after every start, and after every commit that changes a row or writes the tables. {@link FoldedOrders} runs at the same times. */
 public final class SameAsScan implements Probe {
   static final String NAME = "same-as-scan";
   private static final String VERSION = "order-version";

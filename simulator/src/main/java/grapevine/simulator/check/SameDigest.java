@@ -7,11 +7,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Invariant 22: equal value timestamps mean equal states, for all replica managers and at all
- * times. Only committed states count, because after a crash the same timestamp may stand for other
- * records.
- */
+/** Checks invariant 22: equal value timestamps mean equal states, for all replica managers and at all times. Only committed states count, because after a crash the same timestamp may refer to different records. */
 public final class SameDigest implements Probe {
   private static final String NAME = "same-digest";
 

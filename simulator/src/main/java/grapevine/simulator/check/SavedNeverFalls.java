@@ -6,11 +6,7 @@ import grapevine.protocol.ReplicaReport;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Invariant 14 for the saved counters that are not in a timestamp: the own records that may be
- * shown (R6a), the own records that another member holds, and the lamport (R9). They never fall on
- * a disk, even after restarts.
- */
+/** Checks that three counters on a replica manager's disk never decrease, even across restarts (invariant 14). They count its own records that may be shown (R6a), its own records that a different member has stored, and its Lamport clock (R9). These counters are not part of any timestamp. */
 public final class SavedNeverFalls implements Probe {
   private static final String NAME = "saved-never-falls";
 

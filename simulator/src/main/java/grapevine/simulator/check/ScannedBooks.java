@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The part of {@link SameAsScan} for online orders. Their books and actions are facts, so it reads
- * these from the state, and compares the lists with them.
- */
+/** The part of {@link SameAsScan} for orders that are paid online. Their payment records and outbox actions are stored as facts, so this checker reads those facts from the state and compares the indexed lists with them. */
 final class ScannedBooks {
   // The call ids of the rows, by the keys of their facts.
   private final Map<String, CallId> rowIds = new LinkedHashMap<>();

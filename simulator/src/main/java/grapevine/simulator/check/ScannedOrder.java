@@ -29,8 +29,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * An order as a scan of all executed operations finds it. It follows the contract but does not use
- * the code that keeps the real lists, so that the two can be compared.
+ * An order rebuilt from a scan of all executed operations. It follows the API contract but shares no code with the real order lists, so that the two can be compared.
  *
  * @param events its commands, hand-overs, shortenings, choices of the door, granted refunds and
  *     refused {@link AdjustReservation}s
@@ -49,13 +48,13 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
    */
   public record Claim(String courier, long decision) {}
 
-  /** The fact of an online order's money, with the content hash of its row. */
+  /** The payment record of an online order, with the content hash of its row. */
   public record Book(Payment payment, long contentHash) {}
 
   /**
-   * A place at which the order must stand.
+   * A position at which the order must appear in a list.
    *
-   * @param content a hash of what the order's version stands for: its rows, its claim and its book
+   * @param content a hash of the data that the order's version identifies: its rows, its claim and its payment record
    */
   record Entry(String listName, long list, ListCursor place, Position pickUp, long content) {}
 

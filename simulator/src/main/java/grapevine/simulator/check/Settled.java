@@ -10,11 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * A replica manager's settled timestamp never falls, and all members have executed the records
- * below it. A record that this replica manager has not executed yet was made by a member that had
- * executed all settled records. Members are identified by name, as in {@link Truncation}.
- */
+/** Checks that a replica manager's settled timestamp never decreases, and that all members have executed the records it covers. Any record that this replica manager has not executed yet must come from a member that had executed all settled records. Members are identified by name, as in {@link Truncation}. */
 public final class Settled extends Checker<Settled.Replica> {
 
   private final KnownMembers knownMembers;

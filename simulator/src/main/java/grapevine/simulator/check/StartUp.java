@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * R16: after its start, a process makes no records before every other member has answered it or the
- * start-up time is over. This counts the inputs of the process, and does not trust its own state.
- */
+/** Checks rule R16: after it starts, a process creates no records until every other member has answered it or the start-up timeout has passed. The checker counts the inputs of the process instead of trusting the process's own state. */
 public final class StartUp extends Checker<StartUp.Replica> {
 
   /** After this many ticks a process no longer waits for silent members. */

@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * R11: an acknowledgement never names more disks than the update is on. Any record of its call id
- * counts, and a disk still counts after the record was executed and discarded.
- */
+/** Checks rule R11: an acknowledgement never claims more disks than really store the update. Any record with the update's call id counts, and a disk still counts after the record has been executed and discarded. */
 public final class TrueDurability implements Probe {
   private static final String NAME = "true-durability";
 

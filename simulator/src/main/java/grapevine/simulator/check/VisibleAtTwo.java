@@ -6,10 +6,7 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 
-/**
- * R6a and invariant 12: a replica manager that is not degraded shows only records that were on two
- * disks, and executes its own records only then. A disk that is lost afterwards still counts.
- */
+/** Checks rule R6a and invariant 12: unless it is degraded, a replica manager shows only records that have been on two disks, and executes its own records only after that. A disk that is lost afterwards still counts. */
 public final class VisibleAtTwo extends Checker<VisibleAtTwo.Replica> {
 
   private final int disks;

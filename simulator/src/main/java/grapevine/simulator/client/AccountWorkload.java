@@ -27,19 +27,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/**
- * Takes one account after the other through its life: it is created, gets a restaurant, is logged
- * out and deleted. Every decided step must be visible from then on. A deleted account keeps its
- * name, but gets no more restaurants. If the outcome of a step is unknown, the account is left as
- * it is.
- */
+/** Runs one account after another through its life cycle: the account is created, gets a restaurant, is logged out and is deleted. Every decided step must be visible from then on. A deleted account keeps its name, but gets no more restaurants. If the outcome of a step is unknown, the workload abandons the account. */
 final class AccountWorkload extends Workload {
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
 
   private final SequentialClient self = client("registrar");
   private final List<Life> lives = new ArrayList<>();
 
-  /** What is certain about an account. */
+  /** The state that an account is known to have. */
   private static final class Life {
     private final String id;
     private boolean isMade;

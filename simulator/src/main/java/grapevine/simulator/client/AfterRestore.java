@@ -17,11 +17,7 @@ import grapevine.simulator.history.Purchase;
 import grapevine.simulator.world.Timeline;
 import java.util.Optional;
 
-/**
- * What people do who find that a restored cluster has forgotten their money. The owner asks for
- * each missing refund again, and customers pay again on every page that their orders show. None of
- * it may move money a second time, which {@link MoneyChecker} notices.
- */
+/** Simulates users who find that a cluster restored from a backup has forgotten their payments and refunds. The owner requests each missing refund again, and customers pay again on every payment page that their orders show. None of this may move money a second time, which {@link MoneyChecker} checks. */
 record AfterRestore(PaymentWorkload workload) {
   private static final long PAUSE_MICROS = 200 * Timeline.MILLI;
 

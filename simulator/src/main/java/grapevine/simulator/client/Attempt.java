@@ -22,10 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/**
- * One attempt at a write through one front end. It does the same as the real API: it first looks up
- * the key's outcome and the order, checks whether the change is legal, and then sends an update.
- */
+/** One attempt at a write through one front end. Like the real API, it first looks up the order and the outcome of the idempotency key, then checks that the change is allowed, and then sends an update. */
 final class Attempt {
   /** Longer than the deadlines of the two calls that the front end makes. */
   static final long CLIENT_LIMIT_MICROS = 5 * Timeline.SECOND;

@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/**
- * Remembers all tries of all writes. Each try has a unique time, in milliseconds, which identifies
- * it in the answers of replica managers. The time also determines the price.
- */
+/** Records all attempts at all writes. Each attempt has a unique time in milliseconds, which identifies it in the answers of replica managers. The time also determines the order's price. */
 final class AttemptLog {
   private static final long FIRST_MILLIS = 1_700_000_000_000L;
 

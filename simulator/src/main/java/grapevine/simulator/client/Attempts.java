@@ -8,11 +8,7 @@ import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.FrontEndMachine;
 import java.util.List;
 
-/**
- * All tries of one write: one after the other, sometimes two at once, and sometimes one more after
- * a success. They may go through different front ends. The key makes sure that they have one
- * effect.
- */
+/** All attempts at one write. They usually run in sequence; sometimes two run concurrently, and sometimes one more follows a success. They may go through different front ends. The idempotency key ensures that they take effect only once. */
 final class Attempts {
   private static final int TRIES_MAX = 4;
 

@@ -11,10 +11,10 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Position;
 import java.util.List;
 
-/** What a simulated customer orders, and where. There are no fees, so the lines make the price. */
+/** The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price is the sum of the order lines. */
 public record Basket(
     String restaurantId, String restaurantName, Service service, List<QuotedLine> lines) {
-  /** What only some orders have; all but the discount may be null. */
+  /** The optional parts of an order; all but the discount may be null. */
   public record Extras(
       long discountPence,
       String voucher,

@@ -20,11 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * One tablet in the kitchen of a {@link PaymentWorkload}. It moves the orders that it sees, and
- * collects what they say. Some of its commands arrive long after the order has changed, as from
- * beyond a split network.
- */
+/** One kitchen tablet in a {@link PaymentWorkload}. It advances the orders that it sees, and collects the amount that each order shows as due. Some of its commands arrive long after the order has changed, as they would after a network partition. */
 final class CollectingCook {
   private static final long LOOK_MICROS = 250 * Timeline.MILLI;
   private static final long LATE_MICROS = 600 * Timeline.MILLI;

@@ -24,11 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/**
- * Takes deliveries from the kitchen to the door, so that every list of open work has orders that
- * come, change and go. A rival sometimes acts at the same moment, even under the same key. The
- * lists are checked by {@link grapevine.simulator.check.SameAsScan}.
- */
+/** Takes deliveries from the kitchen to the customer, so that orders enter, change in and leave every list of open orders. A competing client sometimes acts at the same moment, even with the same idempotency key. {@link grapevine.simulator.check.SameAsScan} checks the lists. */
 final class DeliveryWorkload extends Workload {
   private static final long PAUSE_MICROS = 40 * Timeline.MILLI;
   private static final int AT_ONCE = 2;
@@ -44,7 +40,7 @@ final class DeliveryWorkload extends Workload {
   private int keys;
 
   /**
-   * What the dispatcher believes. It never hears of the rival, and goes on after a cancellation.
+   * The dispatcher's view of a delivery. The dispatcher never learns about the competing client, and continues after a cancellation.
    */
   private static final class Delivery {
     private final Hash128 key;

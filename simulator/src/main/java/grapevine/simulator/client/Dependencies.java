@@ -4,10 +4,7 @@ import grapevine.protocol.PendingWrite;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
 
-/**
- * R3, seen from the client: a new token names everything that the old one named. A pending write
- * may have become part of the timestamp. Only a query that shows it may remove it.
- */
+/** Checks rule R3 from the client's side: a new token covers everything that the old token covered. A pending write may have become part of the token's timestamp. Only a query that shows the pending write may remove it from the token. */
 final class Dependencies {
   private Dependencies() {}
 

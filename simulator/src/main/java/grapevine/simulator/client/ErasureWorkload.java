@@ -38,11 +38,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * Invariants 36 and 37. Customers order and write, a cook answers and finishes their orders, and an
- * operator erases all customers but the first, some of them several times. Sometimes all old orders
- * are erased. {@link NothingLeft} judges what is left.
- */
+/** Generates load for invariants 36 and 37. Customers place orders and write messages, a cook replies and finishes their orders, and an operator erases all customers but the first, some of them several times. Sometimes all old orders are erased. {@link NothingLeft} checks the data that remains. */
 public final class ErasureWorkload extends Workload {
   static final String RESTAURANT = PaymentWorkload.RESTAURANT;
   static final List<Long> PRICES_PENCE = List.of(400L, 410L);

@@ -18,11 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A customer whose orders are accepted late or never, and a cook who accepts some of them. Several
- * replica managers let each order expire at about the same time, but this must give one update. An
- * order that has expired must be expired for everybody, even if the cook's acceptance succeeded.
- */
+/** Simulates a customer whose orders are accepted late or never, and a cook who accepts some of them. Several replica managers expire each order at about the same time, but the result must be a single update. An expired order must appear expired to every client, even if the cook's acceptance succeeded. */
 final class ExpiryWorkload extends Workload {
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
   private static final long EXPIRY_MICROS = 250 * Timeline.MILLI;

@@ -9,11 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/**
- * Everything that people do besides placing and moving orders: writing messages, managing accounts,
- * running restaurants, delivering, and letting orders expire. Each group checks its answers during
- * the run, and once more at the end.
- */
+/** All workloads other than placing orders and changing their status: messages, accounts, restaurant management, deliveries and order expiry. Each workload checks its answers during the run, and again at the end. */
 public final class FeatureWorkloads {
   private static final double PRESENT = 0.5;
 

@@ -37,11 +37,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/**
- * Invariant 32. Two tablets of a kitchen hand deliveries to its drivers and take them back, while a
- * courier claims and releases the same deliveries. Nobody waits for anybody else, so the kitchen
- * goes on without a majority. {@link grapevine.simulator.check.SameAsScan} checks the lists.
- */
+/** Generates load for invariant 32. Two kitchen tablets assign deliveries to the restaurant's own drivers and take them back, while a courier claims and releases the same deliveries. No client waits for the others, so the kitchen keeps working when the cluster has no majority. {@link grapevine.simulator.check.SameAsScan} checks the order lists. */
 final class HandOverWorkload extends Workload {
   private static final String RESTAURANT = ShopWindowWorkload.RESTAURANT;
   private static final long PAUSE_MICROS = 200 * Timeline.MILLI;

@@ -23,10 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * The mailboxes and phones of customers, which are sometimes out of reach. Each must hear how the
- * order has ended. They stand in for the performers of mail and push.
- */
+/** Simulated customer mailboxes and phones, which are sometimes unreachable. Each must be notified of how its order ended. They replace the real senders of email and push notifications. */
 final class Inboxes implements Performer {
   private static final long RETRY_MILLIS = 10_000;
 

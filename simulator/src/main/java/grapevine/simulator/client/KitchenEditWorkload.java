@@ -26,11 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Two owners who edit one restaurant from two places. Every value they set is a unique number, so a
- * shown value reveals who set it. An owner must never see an own value that the same owner has
- * replaced, or the built-in value after an own edit was acknowledged.
- */
+/** Simulates two owners who edit one restaurant concurrently. Every value that they set is a unique number, so the value shows who set it. An owner must never see a value that they have already replaced, or the default value after their own edit was acknowledged. */
 final class KitchenEditWorkload extends Workload {
   private static final String RESTAURANT = "dh1-3le-burger";
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;

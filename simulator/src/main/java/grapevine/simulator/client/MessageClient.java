@@ -22,10 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * A person who writes messages to others, answers theirs, and marks messages as read. Acknowledged
- * messages, and those seen once, must be visible from then on.
- */
+/** A simulated user who sends messages, replies to messages, and marks messages as read. A message that was acknowledged or seen once must stay visible. */
 final class MessageClient {
   private static final long THINK_MICROS = 400 * Timeline.MILLI;
 

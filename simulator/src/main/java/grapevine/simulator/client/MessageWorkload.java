@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** People who write messages to each other, and notices and reviews for everybody. */
+/** Simulates users who send messages to each other, and who post public notices and reviews. */
 final class MessageWorkload extends Workload {
   private final SentMessages sent = new SentMessages();
   private final PublicMessages publicMessages = new PublicMessages();

@@ -22,10 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/**
- * Clients who compete for names. Each name must have one winner, and all others must be refused. A
- * retry with the same key must get the same answer. A refused call must have had no effect.
- */
+/** Simulates clients that compete to register the same unique names. Each name must have one winner, and all other clients must be rejected. A retry with the same idempotency key must get the same answer. A rejected call must have no effect. */
 public final class NameWorkload extends Workload {
   private static final int TRIES_MAX = 3;
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;

@@ -32,11 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Invariant 33. Two clerks make and use links, change jobs, approvals, passwords and settings, and
- * end vouchers, often the same ones at the same time. {@link OfficeModel} checks each decision.
- * This class checks that replica managers show what the decisions so far give.
- */
+/** Generates load for invariant 33. Two administrators create and use links, change jobs, approvals, passwords and settings, and end vouchers, often the same ones concurrently. {@link OfficeModel} checks each decision. This class checks that replica managers show the result of the decisions made so far. */
 final class OfficeWorkload extends Workload {
   private static final String RESTAURANT = OfficeModel.RESTAURANT;
   private static final long PAUSE_MICROS = 120 * Timeline.MILLI;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** All clients of a run that place, move and read orders. */
+/** All simulated clients that place orders, change their status and read them. */
 public final class OrderWorkload extends Workload {
   private final Consumer<HistoryEvent> history;
   final AttemptLog attemptLog = new AttemptLog();

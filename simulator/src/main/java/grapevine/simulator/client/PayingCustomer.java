@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Places one order to pay it online, and then pays, dithers, changes its mind or goes away. */
+/** A simulated customer who places one order for online payment, and then pays, hesitates, changes their mind or leaves. */
 final class PayingCustomer {
   private static final long LOOK_MICROS = 120 * Timeline.MILLI;
   private static final long DITHER_MICROS = 500 * Timeline.MILLI;

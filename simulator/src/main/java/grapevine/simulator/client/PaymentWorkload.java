@@ -41,11 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Invariants 34 and 35. Customers pay online, two cooks work, and an owner refunds, while the real
- * outboxes deal with a {@link SimulatedProvider}. After its end the cooks finish every order, and
- * time hurries until nothing is left to do. {@link MoneyChecker} judges each order.
- */
+/** Generates load for invariants 34 and 35. Customers pay online, two cooks work, and an owner issues refunds, while the real outboxes call a {@link SimulatedProvider}. At the end, the cooks finish every order, and the clock is fast-forwarded until no work is left. {@link MoneyChecker} checks each order. */
 public final class PaymentWorkload extends Workload {
   static final String RESTAURANT = "pie-shop";
   static final int ORDERS_MAX = 10;

@@ -29,10 +29,7 @@ import grapevine.simulator.world.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Somebody in an {@link ErasureWorkload}, who begins as a guest and may make an account. They order
- * and write messages, whether they are being erased or not.
- */
+/** A customer in an {@link ErasureWorkload}, who starts as a guest and may create an account. The customer keeps ordering and sending messages, even while their data is being erased. */
 final class PrivateCustomer {
   private static final long THINK_MICROS = 400 * Timeline.MILLI;
 

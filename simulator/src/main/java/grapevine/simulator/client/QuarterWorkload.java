@@ -31,12 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Customers who all want to eat at about the same time, in a restaurant that limits its orders for
- * each quarter of an hour. Two cooks take dishes off the same orders. No quarter may have more
- * orders than the limit, a dish that was taken off may not come back, and an order's total must
- * always be what its lines say.
- */
+/** Simulates customers who all order for about the same time, at a restaurant that limits its orders per 15-minute slot. Two cooks remove dishes from the same orders. No slot may have more orders than the limit, a removed dish may not reappear, and an order's total must always match its lines. */
 final class QuarterWorkload extends Workload {
   private static final String RESTAURANT = "diner";
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;

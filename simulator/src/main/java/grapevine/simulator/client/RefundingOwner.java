@@ -24,10 +24,7 @@ import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import java.util.List;
 
-/**
- * The owner in a {@link PaymentWorkload}, who is also its operator. The owner refunds, also from
- * two screens at once or in the provider's dashboard, repays what has failed, and corrects orders.
- */
+/** The restaurant owner in a {@link PaymentWorkload}, who is also the cluster's operator. The owner issues refunds, sometimes from two screens concurrently or in the payment provider's dashboard. The owner also repays failed refunds and corrects orders. */
 final class RefundingOwner {
   private static final long LOOK_MICROS = 200 * Timeline.MILLI;
   private static final Viewer OPERATOR = new Viewer("owner", "owner", Role.OPERATOR);

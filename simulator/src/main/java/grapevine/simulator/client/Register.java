@@ -11,10 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/**
- * A value that several clients set by causal updates, of which the newest counts (R9). In the end
- * it must not be one that its writer has replaced.
- */
+/** A model of a value that several clients set with causal updates, where the newest update wins (rule R9). The final value must not be one that its own writer later replaced. */
 final class Register<T> {
   private final String name;
   private final T first;

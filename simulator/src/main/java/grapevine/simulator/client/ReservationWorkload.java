@@ -46,12 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Invariant 31. Customers compete for a few pies, a voucher and the places of one quarter of an
- * hour, and cancel while a slow cook begins. Replica managers give back what the orders took.
- * {@link NothingOversold} checks each decision. This class checks that the counts follow the
- * decisions, and that in the end they are what the orders really have.
- */
+/** Generates load for invariant 31. Customers compete for a few pies, a voucher and the capacity of one 15-minute slot, and cancel while a slow cook starts their orders. Replica managers then release what those orders reserved. {@link NothingOversold} checks each decision. This class checks that the counts follow the decisions, and that the final counts match what the orders really reserve. */
 public final class ReservationWorkload extends Workload {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";

@@ -20,11 +20,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/**
- * Places orders and reads each back. Repeats an order with the same key until it gets an answer. It
- * outlives the cluster: when a new one is restored from a backup, it goes on there with its old
- * token.
- */
+/** A simulated client that places orders and reads each one back. It retries an order with the same idempotency key until it gets an answer. When the cluster is lost and restored from a backup, the client continues on the new cluster with its old token. */
 public final class ReturningClient {
   private static final long PAUSE_MICROS = 30 * Timeline.MILLI;
 

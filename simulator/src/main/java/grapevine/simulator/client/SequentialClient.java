@@ -24,10 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/**
- * A client who makes one call after the other, through any front end, and carries the token from
- * one call to the next. It retries an update with the same call id but new facts.
- */
+/** A simulated client that makes one call at a time, through any front end, and passes the token from each call to the next. It retries an update with the same call id but newly generated facts. */
 final class SequentialClient {
   private static final int TRIES_MAX = 3;
   private static final long RETRY_MICROS = 100 * Timeline.MILLI;
@@ -40,7 +37,7 @@ final class SequentialClient {
   private boolean retriesAfterTheEnd;
   private boolean lacksMajority;
 
-  /** An update with its call id. Each try creates new facts, but the request stays the same. */
+  /** An update with its call id. Each attempt creates new facts, but the request stays the same. */
   record Request(Hash128 hash, LongFunction<Operation> facts) {
     CallId callId() {
       return hash.toCallId();

@@ -27,10 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * A client who does one operation after the other and keeps one token. Its next operation depends
- * on the seed and on what it has seen, but never on the kinds of faults.
- */
+/** A simulated client session that runs one operation at a time and keeps one token. Its next operation depends on the seed and on the answers so far, but never on the kinds of faults. */
 final class Session {
   private static final int LIST_LIMIT = 100;
 

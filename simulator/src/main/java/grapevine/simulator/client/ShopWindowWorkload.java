@@ -22,10 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Two managers of a restaurant without a position choose its districts and its drivers, and answer
- * a review, each from a place of their own.
- */
+/** Simulates two managers of a restaurant that has no map position. From separate devices, they choose its delivery districts and its drivers, and reply to a review. */
 final class ShopWindowWorkload extends Workload {
   static final String RESTAURANT =
       CanonicalHash.restaurantId(CanonicalHash.callId("leeds", "open"));

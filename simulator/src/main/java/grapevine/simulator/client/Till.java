@@ -21,11 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A program that has registered a webhook, and is sometimes down. It must hear of every event of an
- * order at least once, under one id, and of no unpaid order. It stands in for the performer that
- * sends by HTTP.
- */
+/** A simulated point-of-sale system that has registered a webhook and is sometimes down. It must receive every order event at least once, always with the same event id, and no event for an unpaid order. It replaces the real HTTP webhook sender. */
 final class Till implements Performer {
   private static final long RETRY_MILLIS = 10_000;
   private static final long REGISTER_MICROS = 100 * Timeline.MILLI;

@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/**
- * A group of people who deal with each other during the faults, and check the results afterwards.
- */
+/** A group of simulated users who interact while faults are injected, and who check the results afterwards. */
 public abstract class Workload {
   static final PasswordHash PASSWORD = new PasswordHash("$argon2id$");
   static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A write that a client makes under one idempotency key. Every try has new facts.
+ * A write that a client makes with one idempotency key. Every attempt generates new facts, such as its time.
  *
  * @param move the change of an order; null if the write places one
  * @param body what the client orders; answers show it as the order's note

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Writes down the steps of a run for a diagram. Used by one thread. */
+/** Records the steps of a simulation run for a space-time diagram. Not thread-safe. */
 public final class Recorder {
   private final Function<String, List<String>> updatesIn;
   private final List<Step> steps = new ArrayList<>();

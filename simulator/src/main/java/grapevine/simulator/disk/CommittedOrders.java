@@ -34,11 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * The committed rows of the value, and the answers to queries for orders. It follows the contract
- * but does not use the code of the real value, so that the two can be compared. Lists have only one
- * page.
- */
+/** The committed rows of a simulated replica, and the answers to order queries. It follows the API contract but shares no code with the real state, so that the two can be compared. Lists have only one page. */
 final class CommittedOrders {
   private static final Comparator<Fact> BY_TIME =
       Comparator.comparingLong(Fact::atMillis).thenComparing(fact -> fact.row.callId());
@@ -48,7 +44,7 @@ final class CommittedOrders {
   private final Map<String, NavigableSet<Fact>> ordersOfCustomer = new LinkedHashMap<>();
   private final Map<String, NavigableSet<Fact>> commandsOfOrder = new LinkedHashMap<>();
 
-  /** What is known about how safe the shown data is. */
+  /** The known durability of the data in an answer. */
   record Safety(VectorTimestamp settled, int durability) {}
 
   /** Returns null if the call id has not been executed. */

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * What the disks in memory share: the log, the members and the timestamps, and their transactions.
- * A subclass adds the value.
- */
+/** The base class of the in-memory disks: it stores the log, the members and the timestamps, with transactions. A subclass adds the application state. */
 abstract class JournalInMemory implements Disk {
   final MemberId me;
   // The core appends the records of each origin in sequence.

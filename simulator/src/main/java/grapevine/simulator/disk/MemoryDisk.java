@@ -22,10 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A disk in memory, with the value on it. The fields of this class hold the committed state. Only a
- * commit changes them.
- */
+/** An in-memory disk with a simplified application state. The fields of this class contain the committed state, and only a commit changes them. */
 public final class MemoryDisk extends JournalInMemory {
   private final CommittedOrders orders = new CommittedOrders();
   // The same rows for the real readers, which answer the queries that CommittedOrders does not.

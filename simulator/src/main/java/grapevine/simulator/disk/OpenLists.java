@@ -6,7 +6,7 @@ import grapevine.ordering.state.OperationRow;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The lists of open work in the committed state of an opened disk, read by the real code. */
+/** Reads the lists of open orders from the committed state of a simulated disk, using the production code. */
 public interface OpenLists {
   <T> T read(CommittedStates.Reading<T> reading);
 

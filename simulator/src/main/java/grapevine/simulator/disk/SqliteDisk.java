@@ -23,10 +23,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The real database, in a directory of its own. It is slow. Tests compare {@link MemoryDisk} with
- * it.
- */
+/** A simulated disk that uses the real SQLite database, in its own directory. It is slow. Tests compare {@link MemoryDisk} with it. */
 public final class SqliteDisk implements Disk {
   /** A small number, so that a run writes the tables often and may crash before and after. */
   private static final int RECENT_MAX = 8;

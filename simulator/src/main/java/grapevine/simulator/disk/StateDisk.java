@@ -20,11 +20,7 @@ import grapevine.protocol.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A disk in memory with the real {@link OrderingState} on it. Runs with erasures need it, because
- * {@link MemoryDisk} has a value of its own, which cannot erase. A crash undoes a transaction by
- * executing the committed records again.
- */
+/** An in-memory disk that runs the real {@link OrderingState}. Simulations of erasure need it, because the simplified state of {@link MemoryDisk} cannot erase data. After a crash, it rolls back the open transaction by executing the committed records again. */
 public final class StateDisk extends JournalInMemory {
   private final List<LogRecord> executed = new ArrayList<>();
   private OrderingState state = replayed();

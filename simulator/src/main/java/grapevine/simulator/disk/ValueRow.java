@@ -6,7 +6,7 @@ import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 
 /**
- * The row that the value stores for an executed call id.
+ * The row that the application state stores for an executed call id.
  *
  * @param dot the dot of the record with these facts. It may differ between replicas, so it is not
  *     in the digest

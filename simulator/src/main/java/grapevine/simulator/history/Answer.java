@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The contents of one answer. The constructor checks what does not depend on the client: every
- * shown order consists of existing writes, and shows each once. Whether something is missing
- * depends on the client, so the {@link HistoryChecker} checks that.
- */
+/** The contents of one response to a client. The constructor runs the checks that are the same for all clients: every order in the response consists of existing writes, each listed once. Whether a write is missing depends on the client, so {@link HistoryChecker} checks that. */
 final class Answer {
   private final String where;
   private final ObservedWrites allWrites;

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that the system keeps its promises to clients. It uses only what the clients see. Orders
+ * Checks that the system keeps its consistency guarantees. It uses only what the clients see. Orders
  * never lose writes, so one pass over the operations as they complete is enough: a client must see
- * every write that it knows, and knows with each write everything that the write depends on.
+ * every write that it knows, and knowing a write implies knowing all its dependencies.
  *
  * <p>The cost of an event is proportional to the number of writes in the answer, times a 64th of
  * all writes so far.

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Invariant 34, for one order. It judges by the provider's ledger and by what people have done. Of
- * the cluster it uses only what the order shows them, and never the book.
+ * Checks that the charges and refunds of one order are correct (invariant 34). It compares the payment provider's ledger with the users' actions. From the cluster it uses only the order as users see it, never the internal payment record.
  *
  * @param pages the provider's statement for each page that was opened for the order
  */

@@ -3,12 +3,7 @@ package grapevine.simulator.history;
 import java.util.BitSet;
 import java.util.TreeMap;
 
-/**
- * One client. It has the set of all writes that later answers must show it, as one bit per write:
- * its own acknowledged writes, those it has seen, and everything these depend on. A counter for
- * each session would not be enough: a client may have to see a session's later write, but not an
- * earlier one with an unknown outcome.
- */
+/** The checker's record of one client session. It has one bit for each write that later responses to this client must include: the client's acknowledged writes, the writes it has seen, and all their dependencies. A counter per session would not be enough: a client may have to see a session's later write, but not an earlier write whose outcome is unknown. */
 final class ObservedSession {
   private final String name;
   private final BitSet known = new BitSet();

@@ -3,10 +3,7 @@ package grapevine.simulator.history;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.Locale;
 
-/**
- * The promises to clients. That an order's status never falls needs no promise of its own: the
- * status is the join of the shown writes, and a write that was shown once is always shown.
- */
+/** The consistency guarantees that clients get. A separate guarantee that an order's status never goes backwards is not needed: the status is the join of the visible writes, and a write stays visible once it has been seen. */
 enum Promise {
   /** A session sees its own acknowledged writes in all later answers. */
   READ_YOUR_WRITES,

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What people have done about one order that is paid online, and what they were told. */
+/** The actions that users took on one order that is paid online, and the responses that they got. */
 public final class Purchase {
   private final String orderId;
   private final String customerId;

@@ -4,7 +4,7 @@ import grapevine.ordering.orders.OrderStatus;
 import java.util.List;
 
 /**
- * An order as an answer showed it.
+ * An order as it appeared in a response to a client.
  *
  * @param writes ids of the writes that led to this state, beginning with the one that placed it. A
  *     change without a write has an id that no write has

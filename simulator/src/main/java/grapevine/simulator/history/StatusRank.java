@@ -17,7 +17,7 @@ import static grapevine.ordering.orders.OrderStatus.REJECTED;
 import grapevine.ordering.orders.OrderStatus;
 import java.util.List;
 
-/** Decides which of two statuses wins. Written separately, to check the real code against it. */
+/** Decides which of two concurrent order statuses wins. It is written separately from the production code, so that the two can be compared. */
 public final class StatusRank {
   private static final List<OrderStatus> ASCENDING =
       List.of(

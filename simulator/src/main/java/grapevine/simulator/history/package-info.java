@@ -1,2 +1,2 @@
-/** The checker of promises to clients, which uses only what clients see. */
+/** Checks the consistency guarantees, using only the requests and responses that clients see. */
 package grapevine.simulator.history;

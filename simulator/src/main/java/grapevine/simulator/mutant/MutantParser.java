@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the text of one mutant. Refuses every line that it does not understand. For one use. */
+/** Parses the text of one mutant, and rejects any line that it does not understand. Each instance can be used only once. */
 final class MutantParser {
   private static final String RULE = "rule ";
   private static final String SCENARIO = "caught by scenario ";

@@ -1,5 +1,5 @@
 /**
- * Bugs made on purpose, which the checkers must catch. Each is a text file, {@code
+ * Deliberate bugs, which the checkers must catch. Each is a text file, {@code
  * mutants/NAME.mutant}, and {@code mutants/index} lists its name (see {@link
  * grapevine.simulator.mutant.MutantIndex}):
  *

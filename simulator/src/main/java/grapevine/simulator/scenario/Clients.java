@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * The customers: which session made which call, and the token of each session. A call that goes
- * directly to a replica manager changes the token like a call through a front end with fan-out 1.
- * If a session has several calls through front ends, the last one to end sets its token.
- */
+/** Tracks the customers of a scenario: which session made which call, and the token of each session. A direct call to a replica manager changes the token like a call through a front end with fan-out 1. If a session has several concurrent calls through front ends, the last call to finish sets its token. */
 final class Clients {
   private final TreeMap<String, Token> tokens = new TreeMap<>();
   private final TreeMap<Long, Made> calls = new TreeMap<>();

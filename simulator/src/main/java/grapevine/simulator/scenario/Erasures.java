@@ -19,10 +19,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/**
- * The erasures of a scenario. The real {@link Eraser} of a replica manager looks only when a
- * command says so, and takes its step as if it were ranked first.
- */
+/** Runs the erasures of a scenario. The real {@link Eraser} of a replica manager runs only when a scenario command says so, and acts as if its member were ranked first. */
 final class Erasures {
   private static final int DEADLINE_TICKS = 50;
   private static final int ROUNDS = 12;

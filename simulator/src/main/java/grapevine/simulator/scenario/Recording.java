@@ -8,8 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns the commands and the output of a scenario into the steps of a diagram. The cluster records
- * messages between processes by itself, because their arrivals are not in the output.
+ * Turns the commands and the output of a scenario into the steps of a diagram. The cluster records the messages between processes separately, because their arrivals are not in the output.
  *
  * @param missingAt returns what the calls held by a replica manager wait for
  */

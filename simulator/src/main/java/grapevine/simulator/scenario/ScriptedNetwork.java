@@ -4,11 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/**
- * The messages under way, in the sequence in which they were sent. They arrive only when the
- * scenario delivers them; it can also drop or repeat them. A cut loses messages sent after it, but
- * those already under way can still be delivered.
- */
+/** The messages in flight in a scenario, in the order in which they were sent. A message arrives only when the scenario delivers it; the scenario can also drop or duplicate it. A network cut drops the messages sent after it, but messages already in flight can still be delivered. */
 final class ScriptedNetwork {
   private final List<Message> onTheWay = new ArrayList<>();
   private final TreeSet<String> cuts = new TreeSet<>();

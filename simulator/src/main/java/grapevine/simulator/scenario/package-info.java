@@ -1,8 +1,8 @@
 /**
  * Scenarios: text files with commands and the output that they must give.
  *
- * <p>A file is a sequence of blocks. Each block has comments behind {@code #}, commands, {@code
- * ----}, the output of the commands, and an empty line. Nothing happens by itself: messages wait
+ * <p>A file is a sequence of blocks. Each block has comments after {@code #}, commands, {@code
+ * ----}, the output of the commands, and an empty line. Nothing happens automatically: messages wait
  * until a command delivers them, and time passes only with {@code tick}.
  *
  * <pre>

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Keeps the inputs that a core must still get after it had to wait because its disk was full. */
+/** Queues the inputs for a replica manager that had to wait because its disk was full. */
 final class Backlog {
   // The current state of each link that opened or closed.
   private final TreeMap<String, Boolean> links = new TreeMap<>();

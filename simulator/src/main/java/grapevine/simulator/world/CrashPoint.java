@@ -2,10 +2,7 @@ package grapevine.simulator.world;
 
 import java.util.Locale;
 
-/**
- * Decides where the next crash strikes, which may be between any two effects. The machine reports
- * every effect here before it carries it out.
- */
+/** Decides when the next simulated crash happens, which may be between any two effects. The machine reports every effect here before performing it. */
 final class CrashPoint {
   /** Thrown to end the process at any point. */
   static final class Struck extends RuntimeException {

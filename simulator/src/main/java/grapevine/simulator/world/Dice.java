@@ -3,10 +3,7 @@ package grapevine.simulator.world;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * A random generator for one concern of a seed, such as one kind of fault. Each concern has its own
- * generator, forked by name. So a new fault, or one more draw for it, does not change the workload.
- */
+/** A seeded random number generator for one part of the simulation, such as one kind of fault. Each part has its own generator, forked by name. So adding a fault, or drawing one more number for it, does not change the workload. */
 public final class Dice {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;

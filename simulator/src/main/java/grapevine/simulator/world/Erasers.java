@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Runs the real {@link Eraser} at each replica manager, as a job of the real process does. A purge
- * only takes time here. It waits until the log has discarded all that was executed when it was due.
- */
+/** Runs the real {@link Eraser} at each simulated replica manager, as a background job does in the real process. A simulated purge only takes time. It waits until the log has discarded every record that was executed when the purge became due. */
 public final class Erasers {
   private static final long LOOK_MICROS = 100 * Timeline.MILLI;
   private static final long PURGE_MICROS = 30 * Timeline.MILLI;

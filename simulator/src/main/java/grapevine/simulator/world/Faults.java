@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Causes the faults in a world, each kind with its own dice, and ends them all at the end. Dead
- * processes are started again after a while.
- */
+/** Injects faults into the simulated cluster, each kind with its own random generator, and ends them all before the final checks. Killed processes are restarted after a while. */
 public final class Faults {
   private static final long GAP_MICROS = 4 * Timeline.SECOND;
   private static final long EPISODE_MICROS = 900 * Timeline.MILLI;

@@ -10,12 +10,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * A model of the forced log, which a library with majority decisions provides in a real cluster. A
- * leader must reach more than half of the voters. Commands proposed to it may be lost or committed
- * twice. Each voter gets the committed commands in sequence, some time later, and again after a
- * restart. Committed commands are never lost, because a majority has them on disk.
- */
+/** A model of the forced log, which a Raft library provides in a real cluster. A leader must reach more than half of the voters. Commands proposed to the leader may be lost or committed twice. Each voter receives the committed commands in sequence after a delay, and again after a restart. Committed commands are never lost, because a majority has them on disk. */
 final class ForcedLogModel {
   private static final long LOOK_MICROS = 20 * Timeline.MILLI;
   private static final long ELECTION_MICROS = 600 * Timeline.MILLI;
@@ -35,7 +30,7 @@ final class ForcedLogModel {
   private long lastIndex;
   private boolean isHealed;
 
-  /** How much of the log a process has got. */
+  /** Tracks how much of the forced log a process has received. */
   private static final class Follower {
     private int next;
 

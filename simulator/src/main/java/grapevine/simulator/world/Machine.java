@@ -2,11 +2,7 @@ package grapevine.simulator.world;
 
 import java.util.ArrayDeque;
 
-/**
- * A machine with one process, which processes its inputs in batches like the real event loops. It
- * may be slow, paused (then inputs wait), dead, and started again. Every start begins a new epoch,
- * and drops everything that was planned in the old one.
- */
+/** A simulated machine with one process, which handles its inputs in batches like the real event loops. The process may be slow, paused (its inputs then wait), killed and restarted. Every start begins a new epoch, and drops all events that were scheduled in the old epoch. */
 public abstract class Machine<I> {
   static final long TICK_MICROS = 10 * Timeline.MILLI;
 

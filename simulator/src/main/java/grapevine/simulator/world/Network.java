@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/**
- * Carries messages between machines. Can lose, repeat, delay and reorder them, and cut directions.
- * A cut also loses the messages that are already under way.
- */
+/** Carries messages between simulated machines. It can drop, duplicate, delay and reorder messages, and cut a connection in either direction. A cut also drops the messages that are already in flight. */
 public final class Network {
   /** The longest time after which an old message may be repeated. */
   public static final long REPLAYED_MICROS_MAX = 5 * Timeline.SECOND;

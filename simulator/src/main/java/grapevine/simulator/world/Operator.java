@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Changes the members of a world, as an operator and the processes do in a real cluster: one change
- * at a time, requested again until it is done. A member that lost its disk joins again with an
- * empty one, as another incarnation.
- */
+/** Changes the membership of the simulated cluster, as a human operator and the processes do in a real one: one change at a time, retried until it succeeds. A member that lost its disk rejoins with an empty disk, as a new incarnation. */
 public final class Operator {
   private static final long PAUSE_MICROS = 150 * Timeline.MILLI;
   private static final int MEMBERS_MAX = 5;

@@ -31,10 +31,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Runs the real {@link Outbox} and the real performers at each replica manager, as {@code
- * OutboxJob} does in a real process. They stand still while it is paused, and end when it dies.
- */
+/** Runs the real {@link Outbox} and the code that performs its actions at each simulated replica manager, as {@code OutboxJob} does in a real process. The jobs stop while the process is paused, and end when it dies. */
 public final class Outboxes {
   private static final long LOOK_MICROS = 50 * Timeline.MILLI;
 

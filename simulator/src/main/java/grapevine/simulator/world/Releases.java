@@ -19,12 +19,7 @@ import grapevine.simulator.check.Probe;
 import java.util.List;
 import java.util.TreeMap;
 
-/**
- * Simulates an upgrade: which release each machine runs, and how the cluster raises its feature
- * level (R26). Does for all processes what {@code ReleaseMonitor} does for a real one, with the same
- * rule. Operators replace one process after the other. They sometimes go back to the old release,
- * as long as another process still runs it.
- */
+/** Simulates a rolling upgrade: which release each machine runs, and how the cluster raises its feature level (rule R26). It applies the rule of {@code ReleaseMonitor} to all simulated processes. Operators replace one process at a time. They sometimes roll a process back, as long as a different process still runs the old release. */
 public final class Releases implements Probe {
   private static final long LOOK_MICROS = Timeline.SECOND;
   private static final int DEADLINE_TICKS = 100;
@@ -42,7 +37,7 @@ public final class Releases implements Probe {
   private final TreeMap<String, Running> running = new TreeMap<>();
   private World world;
 
-  /** What a process has learned since its start. */
+  /** The state that a process has built up since it started. */
   private record Running(int epoch, ClusterFeatureLevel level, FeatureLevelUpgrade rise) {}
 
   /**

@@ -13,11 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * One try of a real performer, without a thread. A performer waits for the provider, but the
- * simulator cannot. So it is stopped at each new call, and runs again from its start when the
- * answer is there. It then gets the same readings and answers as before.
- */
+/** Runs one attempt at an outbox action with the production code, but without a thread. That code blocks on the payment provider, and the simulator cannot block. So the attempt is interrupted at each new call, and is replayed from the start when the response arrives. The replay gets the same values and responses as before. */
 final class ReplayedTry implements PaymentProvider, CommittedStates {
   private final Function<ReplayedTry, Attempt> performer;
   private final CommittedStates states;

@@ -13,11 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The updates of an earlier incarnation that perhaps no other disk has (R17). The new incarnation
- * submits them again before it answers any calls, in their old sequence, each until it is
- * acknowledged. What an erasure has removed meanwhile is left out of them (R30).
- */
+/** The updates of a member's earlier incarnation that may be on no other disk (rule R17). Before it answers any calls, the new incarnation resubmits them in their original order, and retries each until it is acknowledged. Data that has been erased in the meantime is left out (rule R30). */
 final class ResubmittedUpdates {
   private static final int DEADLINE_TICKS = 100;
 

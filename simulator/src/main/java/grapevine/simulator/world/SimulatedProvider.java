@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * The payment provider as replica managers and customers meet it: {@link ProviderInMemory} behind a
- * bad network. It loses calls and answers, stores errors, stands still, and carries out calls long
- * after their callers have given up. Holds lapse, refunds fail, and keys are forgotten.
- */
+/** A simulated payment provider: {@link ProviderInMemory} behind an unreliable network. It drops requests and responses, stores errors, hangs, and executes requests long after their callers have timed out. Authorizations expire, refunds fail, and idempotency keys are forgotten. */
 public final class SimulatedProvider {
   private static final long DELAY_MICROS = 3 * Timeline.MILLI;
   private static final long LATE_MICROS = 700 * Timeline.MILLI;

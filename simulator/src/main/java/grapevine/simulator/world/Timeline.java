@@ -2,10 +2,7 @@ package grapevine.simulator.world;
 
 import java.util.PriorityQueue;
 
-/**
- * Virtual time in microseconds, with all planned events. Events with the same time happen in the
- * sequence in which they were planned.
- */
+/** The simulator's virtual clock, in microseconds, and its queue of scheduled events. Events with the same time run in the order in which they were scheduled. */
 public final class Timeline {
   public static final long MILLI = 1_000;
   public static final long SECOND = 1_000_000;

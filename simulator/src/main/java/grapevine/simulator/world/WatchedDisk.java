@@ -13,7 +13,7 @@ import grapevine.simulator.check.Probe;
 import grapevine.simulator.disk.OpenDisk;
 import java.util.List;
 
-/** A disk that reports every write to the probes, and where a crash may strike before each one. */
+/** A simulated disk that reports every write to the probes, and can crash its process before any write. */
 record WatchedDisk(MemberId me, OpenDisk disk, Probe probe, CrashPoint crashPoint) {
   Journal journal() {
     return new WatchedJournal(disk.journal());

@@ -15,10 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A whole cluster in virtual time: replica managers, front ends, their links, and the network
- * between them. Used by one thread. The same settings, disks and dice always give the same run.
- */
+/** A whole cluster in virtual time: replica managers, front ends, their links, and the network between them. Not thread-safe. The same settings, disks and seed always produce the same run. */
 public final class World implements AutoCloseable {
   private final Timeline timeline = new Timeline();
   private final Trace trace;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The size of a world and the settings of its cores.
+ * The size of a simulated cluster, and the settings of its replica managers and front ends.
  *
  * @param callsMax the maximum of calls that a front end has under way
  * @param bindsMessages whether a message is lost when its connection ends, as with TCP. Otherwise

@@ -15,7 +15,7 @@ main() {
   exec 9>"$out/package.lock"
   flock 9
   if [ ! -d "$out/jars" ]; then
-    echo "package.sh: another build has taken $out/jars: run only one ./mvnw at a time in a checkout" >&2
+    echo "package.sh: another build is using $out/jars: run only one ./mvnw at a time in a checkout" >&2
     exit 1
   fi
   # Taken from the commit, so that packages of later commits are newer for apt too.

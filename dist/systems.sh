@@ -90,7 +90,7 @@ is() { # wanted, found
   [ "$1" = "$2" ] || { echo "wanted '$1', but found '$2'" >&2; inside journalctl --no-pager -n 40 >&2; exit 1; }
 }
 
-# Keeps the output for whoever looks for a line in it, and prints it if the command fails.
+# Saves the output so that callers can search it, and prints it if the command fails.
 quietly() {
   if ! "$@" >"$place/output" 2>&1; then cat "$place/output" >&2; exit 1; fi
 }

@@ -105,7 +105,7 @@ removes() {
   await_front_end
   is 3 "$(orders)"
   quietly inside apt-get purge --yes --quiet grapevine
-  grep -F 'To delete both for good' "$place/output"
+  grep -F 'To delete both permanently' "$place/output"
   ls "$root/var/lib/grapevine/rm1/replica.db" "$root/etc/grapevine/cluster.key"
 }
 

@@ -20,7 +20,7 @@ public interface Watcher<T> {
   default void cut(boolean isCut) {
     if (isCut) {
       Grapevine.LOGGER.log(
-          System.Logger.Level.WARNING, "A followed list is too long; its end is left out.");
+          System.Logger.Level.WARNING, "A watched list is too long and was truncated.");
     }
   }
 

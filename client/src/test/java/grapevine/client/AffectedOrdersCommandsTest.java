@@ -38,12 +38,12 @@ class AffectedOrdersCommandsTest {
         .contains(
             "These 2 orders",
             "KD 471  Sun 4 Jul 19:00   o-77",
-            "MR 002  for now           o-78",
+            "MR 002  ASAP              o-78",
             "grapevine reject ORDER");
 
     answer("");
     assertThat(client.runFirst(command.split(" ", -1))).isZero();
-    assertThat(client.out).doesNotContain("no longer", "reject");
+    assertThat(client.out).doesNotContain("new setting", "reject");
   }
 
   private void answer(String orders) {

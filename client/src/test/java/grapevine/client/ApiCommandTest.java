@@ -138,8 +138,8 @@ class ApiCommandTest {
   @ParameterizedTest
   @CsvSource({
     "PATCH /v1/x, METHOD must be",
-    "GET v1/orders, PATH must be",
-    "GET /v1/orders/{orderId}, write the value",
+    "GET v1/orders, PATH must look like",
+    "GET /v1/orders/{orderId}, replace it with a value",
     "GET /v1/orders {}, parameters belong in PATH",
     "DELETE /v1/x {}, only POST and PUT",
     "GET /v1/orders --key k, takes no --key",

@@ -55,9 +55,9 @@ class AreaCommandsTest {
     assertThat(deliveries("--districts|ls6|ls7")).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/deliveries?districts=ls6%20ls7");
-    assertThat(client.out).contains("No deliveries wait for a courier in LS6 LS7.");
+    assertThat(client.out).contains("No deliveries are waiting for a courier in LS6 LS7.");
     assertThat(deliveries("--districts|LS6|--postcode|LS6 2UE")).isEqualTo(2);
-    assertThat(client.errText).contains("--districts does not go with --postcode");
+    assertThat(client.errText).contains("--districts cannot be combined with --postcode");
   }
 
   @Test
@@ -74,14 +74,14 @@ class AreaCommandsTest {
     assertThat(client.errText).contains("--within needs --postcode");
     assertThat(deliveries("--postcode|DH1 3LE|--mine")).isEqualTo(2);
     assertThat(deliveries("--postcode|DH1 3LE|--restaurant|r-1")).isEqualTo(2);
-    assertThat(client.errText).contains("does not go with --mine or --restaurant");
+    assertThat(client.errText).contains("cannot be combined with --mine or --restaurant");
   }
 
   @Test
   void an_empty_area_is_named_with_its_default_distance() {
     client.first.enqueue(json(200, NONE).build());
     assertThat(deliveries("--postcode|dh1 3le")).isZero();
-    assertThat(client.out).contains("No deliveries wait for a courier within 5.0 km of DH1 3LE.");
+    assertThat(client.out).contains("No deliveries are waiting for a courier within 5.0 km of DH1 3LE.");
   }
 
   @Test
@@ -90,7 +90,7 @@ class AreaCommandsTest {
     assertThat(deliveries("--postcode|ls6 2ue")).isZero();
     assertThat(client.out)
         .isEqualToIgnoringWhitespace(
-            "No deliveries wait for a courier in LS6 (the position of LS6 2UE is not known).");
+            "No deliveries are waiting for a courier in LS6 (the position of LS6 2UE is not known).");
   }
 
   @Test
@@ -112,7 +112,7 @@ class AreaCommandsTest {
         "detail":"The parameters of this path are: mine, restaurantId, limit, cursor."}""";
     client.first.enqueue(json(400, refusal).build());
     assertThat(deliveries("--postcode|DH1 3LE")).isEqualTo(2);
-    assertThat(client.errText).contains("earlier release, which has no areas");
+    assertThat(client.errText).contains("earlier release, which cannot filter by area");
   }
 
   @Test

@@ -181,7 +181,7 @@ class ConsoleTest {
     String words = "claim 1\ndeliver 1\nagain\nagain\nq\n";
     assertThat(client.run(url(client.first), words, "courier")).isZero();
     assertThat(keys).hasSize(3).containsOnly(keys.get(0));
-    assertThat(client.out).contains(keys.get(0), "First type again", "There is nothing to repeat.");
+    assertThat(client.out).contains(keys.get(0), "to retry it first", "There is no command to retry.");
   }
 
   @Test
@@ -194,7 +194,7 @@ class ConsoleTest {
     assertThat(keys.subList(0, 3)).containsOnly(keys.get(0));
     assertThat(keys.get(3)).isNotEqualTo(keys.get(0));
     assertThat(client.out)
-        .contains("ILLEGAL_MOVE", "settles the unanswered command", "There is nothing to repeat.");
+        .contains("ILLEGAL_MOVE", "no longer need to retry", "There is no command to retry.");
   }
 
   @Test

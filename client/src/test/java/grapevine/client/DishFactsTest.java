@@ -44,7 +44,7 @@ class DishFactsTest {
             "With a gravy of leeks, beer and a lot of patience vegan; allergens: gluten, soya")
         .contains("Small Extras (up to 2):")
         .contains("vegetarian, not vegan; allergens: milk")
-        .contains("gluten, soya This is for the dish alone; the basket says what holds with")
+        .contains("gluten, soya This covers the dish only; the basket shows diets and")
         .contains("Secret sauce +\u00a30.10 2 ")
         .contains(
             "Tea \u00a31.50 allergens: none", "Soup \u00a34.50 allergens: ask the restaurant");

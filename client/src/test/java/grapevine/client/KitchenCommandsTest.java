@@ -136,7 +136,7 @@ class KitchenCommandsTest {
   void an_empty_page_shows_the_next_cursor() {
     client.first.enqueue(json(200, "{\"items\":[],\"nextCursor\":\"abc\"}").build());
     assertThat(client.runFirst("deliveries")).isZero();
-    assertThat(client.out).contains("No deliveries wait", "--cursor abc");
+    assertThat(client.out).contains("No deliveries are waiting", "--cursor abc");
   }
 
   @Test
@@ -203,7 +203,7 @@ class KitchenCommandsTest {
     String courier = "{'account':{'role':'COURIER'}}";
     answer(courier, "{'items':[]}");
     assertThat(client.runFirst("deliver", "KD 471")).isEqualTo(2);
-    assertThat(client.errText).contains("KD 471 is not among the open orders");
+    assertThat(client.errText).contains("KD 471 is not an open order");
     answer(courier, "{'items':[{'id':'o-1','number':'KD 471'},{'id':'o-2','number':'KD 471'}]}");
     assertThat(client.runFirst("deliver", "KD 471")).isEqualTo(2);
     assertThat(client.errText).contains("give one of o-1, o-2");

@@ -146,7 +146,7 @@ class MenuFileCommandsTest {
     assertThat(request.getTarget())
         .isEqualTo("/v1/restaurants/r-1/menu/import?prices=pence&replace=true");
     assertThat(request.getHeaders().get("Idempotency-Key")).isEqualTo("k-1");
-    assertThat(client.out).contains("added: 7", "Row 9, Roast: it is not clear what it costs");
+    assertThat(client.out).contains("added: 7", "Row 9, Roast: the price is unclear");
   }
 
   @Test

@@ -49,7 +49,7 @@ class OpenDataCommandsTest {
     assertThat(client.out)
         .contains(
             "somewhere around 54.7670, -1.5730 (osm)",
-            "not in use any more",
+            "no longer in use",
             "could not be fetched",
             "1 Stockton Road",
             "OpenStreetMap contributors")

@@ -134,7 +134,7 @@ class OrderDialogueTest {
     String input = "DH1 3LE\n1\n2\n3 1\n\n1,2\n7\n2\n1,1\n1 2\nv\nr 1\nc\nq\n";
     assertThat(client.run(url(client.first), input, "order")).isZero();
     assertThat(client.out)
-        .contains("Samosa is sold out", "That does not fit: choose 1", "(Hot, Rice, Naan)")
+        .contains("Samosa is sold out", "Invalid selection: choose 1", "(Hot, Rice, Naan)")
         .contains("The basket is empty: type");
   }
 

@@ -84,7 +84,7 @@ class OwnRestaurantCommandsTest {
       RecordedRequest request = client.first.takeRequest();
       assertThat(request.getTarget()).isEqualTo("/v1/restaurants/own-a/listed");
       assertThat(request.getBody().utf8()).isEqualTo("{\"listed\":" + isListed + "}");
-      assertThat(client.out).startsWith(isListed ? "On the lists" : "Off the lists");
+      assertThat(client.out).startsWith(isListed ? "Listed:" : "Hidden:");
     }
   }
 
@@ -123,7 +123,7 @@ class OwnRestaurantCommandsTest {
     client.first.enqueue(json(200, closed).build());
     client.first.enqueue(json(200, "{\"listed\":false}").build());
     assertThat(client.runFirst("restaurant", "show", "own-a")).isZero();
-    assertThat(client.out).contains("Phone: 0191 334 2000", "Off the lists");
+    assertThat(client.out).contains("Phone: 0191 334 2000", "Hidden:");
   }
 
   @ParameterizedTest

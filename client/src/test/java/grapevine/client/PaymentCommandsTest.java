@@ -171,7 +171,7 @@ class PaymentCommandsTest {
     assertThat(client.runFirst("takings", "r-1")).isZero();
 
     assertThat(client.out)
-        .containsSubsequence("1 in cash", "10.00", "2 at the door, not stated", "20.00")
+        .containsSubsequence("1 in cash", "10.00", "2 at the door, method unknown", "20.00")
         .containsSubsequence("Refunded to cards", "1.00", "Left", "29.00", "1.00 less")
         .containsSubsequence("To hand in", "Dev", "10.00", "0.00", "7.00");
   }

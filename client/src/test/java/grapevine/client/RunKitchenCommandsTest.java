@@ -192,7 +192,7 @@ class RunKitchenCommandsTest {
             "No longer on the menu: Naan with Garlic",
             "For: Ada, 2 Elvet, Flat 3, 0191",
             "Note: Nut allergy");
-    assertThat(client.out).contains("This can be ordered.", "--place");
+    assertThat(client.out).contains("This basket can be ordered.", "--place");
   }
 
   @Test

@@ -71,7 +71,7 @@ final class Cluster {
 
   /** What to do about a process that does not run. */
   String remedy(String name) {
-    return "restart it (%s) or remove it for good (%s)"
+    return "restart it (%s) or remove it permanently (%s)"
         .formatted(command("--detach"), command("--retire " + name));
   }
 

@@ -29,13 +29,13 @@ final class Members {
       if (!processes.isRunning(name)) {
         throw new Failure(
             name
-                + " does not run, and no new replica manager can join without its data; "
+                + " is not running, and no new replica manager can join without its data; "
                 + cluster.remedy(name));
       }
     }
     if (processes.running(settings.frontEnds()).isEmpty()) {
       throw new Failure(
-          "no front end in %s runs, so nothing would use a new replica manager; start it first: %s"
+          "no front end in %s is running, so nothing would use a new replica manager; start it first: %s"
               .formatted(data, detach));
     }
     int number = settings.nextReplicaNumber();
@@ -78,7 +78,7 @@ final class Members {
     Optional<String> other = cluster.listeningReplica(Settings.without(name, settings.replicas()));
     if (other.isEmpty()) {
       throw new Failure(
-          "no other replica manager in %s runs, so %s cannot be removed; start the others first: %s"
+          "no other replica manager in %s is running, so %s cannot be removed; start the others first: %s"
               .formatted(data, name, detach));
     }
     cluster.lock();
@@ -100,7 +100,7 @@ final class Members {
     System.out.println(
         name + " was removed from the cluster; its data stays in " + data.resolve(name));
     System.out.println(
-        "No erasure reaches the personal data in that directory: delete it when you need it no more.");
+        "Erasures do not affect the personal data in that directory: delete it when you no longer need it.");
   }
 
   void addFrontEnd() throws IOException {
@@ -111,7 +111,7 @@ final class Members {
     if (!readiness.await()) {
       readiness.printFailures();
       processes.stop(List.of(name));
-      throw new Failure(name + " was not added; the cluster goes on without it");
+      throw new Failure(name + " was not added; the cluster keeps running without it");
     }
     // Only now, so that a front end that cannot start is not part of the cluster.
     settings.setFrontEnds(Stream.concat(settings.frontEnds().stream(), Stream.of(name)).toList());
@@ -173,7 +173,7 @@ final class Members {
   private void requireReplica(String otherwise) {
     if (cluster.listeningReplica(settings.replicas()).isEmpty()) {
       throw new Failure(
-          "no replica manager in %s runs, so %s; start them first: %s"
+          "no replica manager in %s is running, so %s; start them first: %s"
               .formatted(data, otherwise, detach));
     }
   }

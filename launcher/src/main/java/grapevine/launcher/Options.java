@@ -159,7 +159,7 @@ final class Options {
   private String line(String option) {
     String value = value(option);
     if (value.contains("\n")) {
-      throw wrong(option + " cannot have a line break");
+      throw wrong(option + " cannot contain a line break");
     }
     return value;
   }
@@ -184,7 +184,7 @@ final class Options {
   private String mailServer(String option) {
     String url = line(option);
     if (url.contains("@")) {
-      throw wrong(option + " takes no login: give --mail-user and --mail-password-file");
+      throw wrong(option + " must not contain credentials: give --mail-user and --mail-password-file");
     }
     return url;
   }

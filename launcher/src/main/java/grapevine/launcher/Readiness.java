@@ -79,12 +79,12 @@ final class Readiness {
             .filter(name -> awaited.getOrDefault(name, "").startsWith(UNUSED))
             .toList());
     return new Failure(
-        "the other processes go on; to start the missing ones: %s; to stop all: %s"
+        "the other processes keep running; to start the missing ones: %s; to stop all: %s"
             .formatted(cluster.command("--detach"), cluster.command("--stop")));
   }
 
   void printFailures() {
-    ended.forEach(name -> printFailure(name, "ended while starting"));
+    ended.forEach(name -> printFailure(name, "exited while starting"));
     awaited.forEach((name, state) -> printFailure(name, "is not ready: " + state));
   }
 

@@ -35,7 +35,7 @@ record SetUpLink(Cluster cluster) {
   void print() throws IOException {
     Failure silent =
         new Failure(
-            "the cluster does not answer; start what is missing: " + cluster.command("--detach"));
+            "the cluster is not responding; start the missing processes: " + cluster.command("--detach"));
     String frontEnd =
         cluster.settings.frontEnds().stream()
             .filter(cluster::isServing)
@@ -43,7 +43,7 @@ record SetUpLink(Cluster cluster) {
             .orElseThrow(() -> silent);
     if (!isNeeded(frontEnd).orElseThrow(() -> silent)) {
       throw new Failure(
-          "this cluster is set up already; operators log in at %s/office"
+          "this cluster is already set up; operators log in at %s/office"
               .formatted(cluster.settings.publicUrl(frontEnd)));
     }
     System.out.println(issue(frontEnd).orElseThrow(() -> silent));

@@ -116,7 +116,7 @@ final class Settings {
     }
     boolean hasUser = !values.get("mail_user").isEmpty();
     if (hasUser == values.get("mail_password_file").isEmpty()) {
-      throw Options.wrong("--mail-user and --mail-password-file come together");
+      throw Options.wrong("--mail-user and --mail-password-file must be given together");
     }
     if (hasUser && values.get("mail_server").isEmpty()) {
       throw Options.wrong("--mail-user and --mail-password-file need --mail-server");
@@ -136,11 +136,11 @@ final class Settings {
     }
     if (isPlayground()) {
       throw Options.wrong(
-          "everybody can break a playground, so it pays through a stand-in and takes no secrets of Stripe: give --no-chaos, or --stripe-key-file none");
+          "anyone can break a playground cluster, so it uses a stand-in for payments and does not accept Stripe secrets: give --no-chaos, or --stripe-key-file none");
     }
     if (hasStandIn()) {
       throw Options.wrong(
-          "the running cluster pays through a stand-in: stop it before it gets secrets of Stripe");
+          "the running cluster uses a stand-in for payments: stop it before you give it Stripe secrets");
     }
   }
 

@@ -41,17 +41,17 @@ final class Start {
             .toList();
     if (missing.isEmpty() && hasNewOptions) {
       throw new Failure(
-          "the cluster in %s already runs with other options, so nothing was changed; stop it first, then repeat this command: %s"
+          "the cluster in %s is already running with different options, so nothing was changed; stop it first, then repeat this command: %s"
               .formatted(data, cluster.command("--stop")));
     }
     if (hasNewOptions && missing.size() < settings.processesAndStandIn().size()) {
       System.err.println(
-          "The processes that still run keep their old options until they start again; to stop all: "
+          "Running processes keep their old options until they are restarted; to stop all: "
               + cluster.command("--stop"));
     }
     if (missing.isEmpty()) {
       throw new Failure(
-          "the cluster in %s already runs at %s; to stop it: %s"
+          "the cluster in %s is already running at %s; to stop it: %s"
               .formatted(data, settings.frontEndUrls(), cluster.command("--stop")));
     }
     // A process that starts again gets the same program as those that still run.
@@ -115,7 +115,7 @@ final class Start {
     }
     if (isRunning && !wanted.shape().equals(stored.shape())) {
       throw new Failure(
-          "the cluster in %s runs with other numbers (port, front ends, replica managers, fan-out: %s)%s"
+          "the cluster in %s is running with different settings (port, front ends, replica managers, fan-out: %s)%s"
               .formatted(data, stored.shape(), stopFirst));
     }
     if (wanted.number("replicas") != stored.number("replicas")
@@ -202,7 +202,7 @@ final class Start {
               + cluster.command("--add-replica"));
     } else if (replicas == 2) {
       System.out.println(
-          "  note    with two replica managers, if one is down, orders are still taken, but last portions, claims and names have to wait");
+          "  note    with two replica managers, if one is down, orders are still taken, but selling limited portions, claiming deliveries and registering names have to wait");
     }
   }
 
@@ -247,7 +247,7 @@ final class Start {
       cluster.readSettings();
       if (cluster.settings.processesAndStandIn().contains(name)
           && !cluster.processes.isRunning(name)) {
-        System.err.println(name + " has stopped and starts again");
+        System.err.println(name + " has stopped and is being restarted");
         cluster.start(name);
       }
       cluster.unlock();

@@ -32,7 +32,7 @@ record Status(String name, Long pid, String url, String status) {
     }
     if (gone.length() > 0) {
       System.out.printf(
-          "Not running: %s (logs: %s/logs); to start what is missing: %s%n",
+          "Not running: %s (logs: %s/logs); to start the missing processes: %s%n",
           gone, cluster.data, cluster.command("--detach"));
     }
   }

@@ -48,12 +48,12 @@ final class Upgrade {
   void run() throws IOException {
     if (processes.running(settings.processes()).isEmpty()) {
       throw new Failure(
-          "nothing runs in %s; to start it with this release: %s"
+          "nothing is running in %s; to start it with this release: %s"
               .formatted(cluster.data, cluster.command("--detach")));
     }
     build();
     cluster.lock();
-    Signals.defer("Stopping as soon as all processes run again ...");
+    Signals.defer("Stopping as soon as all processes are running again ...");
     credential =
         Shell.output(
             Shell.command(
@@ -173,7 +173,7 @@ final class Upgrade {
     Optional<Path> before = cluster.releaseOf(old.get(old.size() - 1));
     if (isToThisRelease && before.isPresent()) {
       System.err.println(
-          "You can go back while a process of the old release still runs: "
+          "You can roll back as long as a process of the old release is still running: "
               + cluster.command("--upgrade --release " + Shell.quoted(before.get())));
     }
     if (settings.frontEnds().size() == 1) {
@@ -189,7 +189,7 @@ final class Upgrade {
   private void requireAllUsed(String next) {
     for (String name : settings.processes()) {
       if (!processes.isRunning(name)) {
-        throw refusal(next, name + " does not run", cluster.remedy(name));
+        throw refusal(next, name + " is not running", cluster.remedy(name));
       }
     }
     // For each pair of a front end and a replica manager: whether it was seen in use.
@@ -265,7 +265,7 @@ final class Upgrade {
       if (startAgain(name, before)) {
         Files.deleteIfExists(replacing);
         return new Failure(
-            "%s does not start with the release in %s, so it runs the old one in %s again; no further process was replaced"
+            "%s failed to start with the release in %s, so it was rolled back to the release in %s; no further process was replaced"
                 .formatted(name, release, before));
       }
     }

@@ -56,8 +56,8 @@ class LauncherTest {
             PosixFilePermissions.toString(
                 Files.getPosixFilePermissions(data.resolve("cluster.key"))))
         .isEqualTo("rw-------");
-    assertThat(launch(1, "--detach")).contains("already runs at http://127.0.0.1:" + port);
-    assertThat(launch(1, "--detach", 2)).contains("runs with other numbers");
+    assertThat(launch(1, "--detach")).contains("is already running at http://127.0.0.1:" + port);
+    assertThat(launch(1, "--detach", 2)).contains("is running with different settings");
     assertThat(launch(1, "--fresh")).contains("is running; stop it first");
     for (String option :
         List.of("--mail-server=smtp://mail.example", "--trusted-proxy=127.0.0.1", "--no-demo")) {
@@ -74,7 +74,7 @@ class LauncherTest {
     assertThat(launch(0, "--status"))
         .contains("Not running: rm2")
         .containsPattern("rm1 +replica +\\d+ +ACTIVE");
-    assertThat(launch(1, "--add-replica")).contains("rm2 does not run");
+    assertThat(launch(1, "--add-replica")).contains("rm2 is not running");
     assertThat(launch(0, "--detach", "--chaos"))
         .contains("keep their old options", "Starting rm2 ...");
     assertThat(data.resolve("logs/rm2.log.1")).exists();
@@ -113,7 +113,7 @@ class LauncherTest {
     assertThat(launch(0, "--stop")).startsWith("Stopped fe1 rm1 standin;");
 
     assertThat(launch(2, "--detach", "--stripe-key-file", "real.key"))
-        .contains("takes no secrets of Stripe");
+        .contains("does not accept Stripe secrets");
     assertThat(launch(2, "--detach", "--no-chaos", "--stripe-key-file", "sk_live_hidden"))
         .contains("not the secret")
         .doesNotContain("hidden");
@@ -152,7 +152,7 @@ class LauncherTest {
   void a_process_that_ends_while_starting_shows_its_log() throws Exception {
     release.writeJar("replica", "Missing");
     assertThat(launch(1, "--port", port, 1, 1))
-        .containsSubsequence("launch.sh: rm1 ended while starting", "the last lines of", "Missing");
+        .containsSubsequence("launch.sh: rm1 exited while starting", "the last lines of", "Missing");
     assertThat(processes.known()).isEmpty();
   }
 
@@ -186,7 +186,7 @@ class LauncherTest {
     release.writeJar("replica", "Missing");
     release.writeJar("frontend", "Missing");
 
-    assertThat(launch(1, "--add-replica")).contains("rm2 ended while starting");
+    assertThat(launch(1, "--add-replica")).contains("rm2 exited while starting");
     assertThat(launch(1, "--add-frontend")).contains("fe2 was not added");
     assertThat(data.resolve("cluster.conf")).hasContent(before);
   }
@@ -226,7 +226,7 @@ class LauncherTest {
     broken.writeJar("replica", "Missing");
 
     assertThat(launch(1, "--upgrade", "--release", broken.root()))
-        .contains("so it runs the old one")
+        .contains("so it was rolled back")
         .doesNotContain("Replacing fe1 ...");
     assertThat(processes.isRunning("rm1")).isTrue();
   }
@@ -236,7 +236,7 @@ class LauncherTest {
       throws Exception {
     start(1, 2);
     processes.stop(List.of("rm2"));
-    assertThat(launch(1, "--upgrade")).contains("rm2 does not run").doesNotContain("rm2 ...");
+    assertThat(launch(1, "--upgrade")).contains("rm2 is not running").doesNotContain("rm2 ...");
 
     Files.writeString(data.resolve("run/replacing"), "rm2\n");
     release.writeJar("frontend", StandIn.class.getName());
@@ -262,7 +262,7 @@ class LauncherTest {
     }
 
     Files.delete(isNew);
-    assertThat(launch(1, "--set-up")).contains("is set up already");
+    assertThat(launch(1, "--set-up")).contains("is already set up");
   }
 
   private String start(int frontEnds, int replicas) throws Exception {

@@ -72,7 +72,7 @@ final class Allergens {
     return Words.entries(text, SEPARATORS).stream()
         .filter(entry -> named(withoutIntroduction(entry)) == null)
         .findFirst()
-        .map(entry -> "\"" + Texts.shown(entry) + "\" is not a name of one of the 14 allergens")
+        .map(entry -> "\"" + Texts.shown(entry) + "\" is not one of the 14 allergens")
         .orElse("it names no allergen");
   }
 

@@ -281,7 +281,7 @@ final class Claims {
           (name == null ? "" : name + ", ") + columns.label(column),
           text,
           allergenMarks.containsKey(column)
-              ? "it is no clear yes or no"
+              ? "it is not a clear yes or no"
               : Allergens.whyUnread(cell),
           row.number());
     }

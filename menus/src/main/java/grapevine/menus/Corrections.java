@@ -30,7 +30,7 @@ public record Corrections(String sheet, Map<Use, List<String>> columns) {
       String column = parts.length == 2 ? parts[1].strip() : "";
       if (use == null || column.isEmpty()) {
         throw new IllegalArgumentException(
-            "Choose a column like name=B or diet=none. Before the = stands one of: "
+            "Choose a column like name=B or diet=none. The word before = must be one of: "
                 + String.join(", ", Use.CHOOSABLE.stream().map(Use::word).toList())
                 + ".");
       }

@@ -76,7 +76,7 @@ final class Findings {
   void unreadAllergens(String where, String cell, String why, Integer row) {
     Limits.atMost(Limits.CELLS, unused.size());
     String text =
-        "%s: \"%s\" leaves the allergens not stated, because %s. Correct the file, or edit the dish after the import. Other warnings belong in its description."
+        "%s: \"%s\" was not imported as allergen information, because %s. Correct the file, or edit the dish after the import. Other warnings belong in its description."
             .formatted(Texts.shown(where), Texts.shown(cell), why);
     unused.add(new Unused(Kind.VALUE, text, row));
   }

@@ -84,7 +84,7 @@ final class Marketplace {
     items.forEach(
         (id, item) -> {
           if (!placed.contains(id)) {
-            findings.unused(Kind.PART, name(item) + ", which no heading lists", null);
+            findings.unused(Kind.PART, name(item) + ", which is not listed under any heading", null);
           }
         });
   }

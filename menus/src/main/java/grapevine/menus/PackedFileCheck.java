@@ -106,7 +106,7 @@ final class PackedFileCheck {
         chars += xml.getTextLength();
         Limits.atMost(Limits.TEXT_CHARS, chars);
       } else if (event == XMLStreamConstants.DTD) {
-        throw new XMLStreamException("no spreadsheet has a document type");
+        throw new XMLStreamException("a spreadsheet must not contain a DOCTYPE");
       } else if (event == XMLStreamConstants.END_ELEMENT) {
         depth--;
         end(xml.getLocalName(), chars, isNumber);

@@ -38,7 +38,7 @@ final class SchemaOrg {
   }
 
   static void readPage(String html, JsonParts parts, Findings findings) {
-    findings.unused(Kind.PART, "The text of the page, besides its data for search engines", null);
+    findings.unused(Kind.PART, "The page's visible text (only its schema.org data is read)", null);
     List<JsonNode> scripts = new ArrayList<>();
     for (String data : PageScripts.jsonLd(html)) {
       JsonNode tree = parts.tree(data);

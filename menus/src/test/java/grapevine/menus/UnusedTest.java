@@ -37,7 +37,7 @@ class UnusedTest {
             "ROW 3 LUNCH",
             "ROW 6 and served with toast",
             "VALUE 5 Diet: gf",
-            "VALUE 5 Kipper, Allergens: \"fish, kiwi\" leaves the allergens not stated, because \"kiwi\" is not a name of one of the 14 allergens. Correct the file, or edit the dish after the import. Other warnings belong in its description.");
+            "VALUE 5 Kipper, Allergens: \"fish, kiwi\" was not imported as allergen information, because \"kiwi\" is not one of the 14 allergens. Correct the file, or edit the dish after the import. Other warnings belong in its description.");
   }
 
   @Test
@@ -54,7 +54,7 @@ class UnusedTest {
     assertThat(unused(marks))
         .singleElement()
         .asString()
-        .contains("Scone, Eggs: \"maybe\"", "no clear yes or no");
+        .contains("Scone, Eggs: \"maybe\"", "not a clear yes or no");
   }
 
   @Test
@@ -80,7 +80,7 @@ class UnusedTest {
         {'categories': [{'id': 'c', 'name': 'Hot', 'item_ids': ['t']}], 'modifiers': [{'id': 'm', 'name': 'Milks'}],
          'items': [{'id': 't', 'name': 'Tea', 'price_info': {'price': 200}, 'image': 'a.jpg'}, {'id': 'x', 'name': 'Cocoa'}]}
         """)))
-        .containsExactly("OPTION Milks", "PART Cocoa, which no heading lists", "PART items.image");
+        .containsExactly("OPTION Milks", "PART Cocoa, which is not listed under any heading", "PART items.image");
     assertThat(
             unused(
                 json(

@@ -269,12 +269,12 @@ final class FrontEndConnection {
     return Problem.madeHere(
         Problem.NOT_AN_ANSWER,
         "Not a Grapevine front end",
-        frontEnd + " answered " + status + ", but not with JSON as a front end does");
+        frontEnd + " answered " + status + ", but the response is not JSON");
   }
 
   private static ByteString boundedBytes(Response response, long limitBytes) throws IOException {
     if (response.body().source().request(limitBytes + 1)) {
-      throw new IOException("the answer is longer than " + limitBytes + " bytes");
+      throw new IOException("the response is longer than " + limitBytes + " bytes");
     }
     return response.body().source().getBuffer().readByteString();
   }

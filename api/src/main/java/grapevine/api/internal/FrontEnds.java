@@ -183,7 +183,7 @@ public final class FrontEnds implements AutoCloseable {
     if (!worthIt) {
       return false;
     }
-    notice.accept("Trying again." + (call.writes() ? " This will not be done twice." : ""));
+    notice.accept("Trying again." + (call.writes() ? " The request will not be applied twice." : ""));
     Duration wait = retryAfter == null ? Duration.ZERO : retryAfter;
     verbose.accept("waiting " + wait.toMillis() + " ms before the next round");
     try {
@@ -249,7 +249,7 @@ public final class FrontEnds implements AutoCloseable {
                   + " Please check your orders."
               : "Part of your session is out of date ("
                   + problem.code()
-                  + "); going on without it.");
+                  + "); continuing without it.");
     }
     return isTokenProblem;
   }
@@ -262,12 +262,12 @@ public final class FrontEnds implements AutoCloseable {
   private static RequestFailed failure(Problem last, Call call, boolean lost) {
     if (lost) {
       String detail =
-          "It may have been carried out. Last answer: " + last.title() + ". " + last.detail();
+          "The request may have been applied. Last response: " + last.title() + ". " + last.detail();
       Problem unknown =
           new Problem(
               last.status(),
               Problem.OUTCOME_UNKNOWN,
-              "We do not know whether this was done",
+              "We do not know whether the request succeeded",
               detail,
               last.json(),
               last.text());

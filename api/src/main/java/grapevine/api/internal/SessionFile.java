@@ -162,7 +162,7 @@ public final class SessionFile extends CurrentSession {
 
   private StoredSessions unreadable(String reason, boolean warn) {
     if (warn) {
-      notice.accept("The session in " + path + " cannot be read (" + reason + "); starting anew.");
+      notice.accept("The session in " + path + " cannot be read (" + reason + "); starting a new session.");
     }
     return StoredSessions.NONE;
   }

@@ -48,7 +48,7 @@ public final class ErasureListDownload {
       try {
         list = list.plus(ask(connections.open(replicaManager.resolve(ErasureList.PATH))));
       } catch (IOException e) {
-        problems.add("No list of erasures from " + replicaManager + ": " + e.getMessage());
+        problems.add("Could not download the erasure list from " + replicaManager + ": " + e.getMessage());
       }
     }
     if (problems.size() == replicaManagers.size()) {
@@ -66,11 +66,11 @@ public final class ErasureListDownload {
     try {
       ErasureListText text = ErasureListText.read(file);
       if (!text.clusterId().equals(clusterId)) {
-        throw new IOException(file + " is the list of another cluster, so it is not replaced");
+        throw new IOException(file + " belongs to a different cluster, so it was not replaced");
       }
       return text.list();
     } catch (ErasureListText.Refused e) {
-      throw new IOException(file + " " + e.getMessage() + ", so it is not replaced", e);
+      throw new IOException(file + " " + e.getMessage() + ", so it was not replaced", e);
     }
   }
 
@@ -82,9 +82,9 @@ public final class ErasureListDownload {
       if (status != HttpURLConnection.HTTP_OK) {
         throw new IOException(
             switch (status) {
-              case HttpURLConnection.HTTP_NOT_FOUND -> "its release erases nothing";
+              case HttpURLConnection.HTTP_NOT_FOUND -> "its release does not support erasures";
               case HttpURLConnection.HTTP_UNAUTHORIZED -> "is this the cluster's key?";
-              default -> "it answers with status " + status;
+              default -> "it answered with status " + status;
             });
       }
       try (InputStream body = connection.getInputStream()) {

@@ -2,11 +2,11 @@ package grapevine.client.admin;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.json.Answer;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.tls.ClusterTls;
-import grapevine.common.tls.ReplicaConnections;
 import grapevine.common.tls.ForeignCertificateException;
+import grapevine.common.tls.ReplicaConnections;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -79,10 +79,10 @@ public final class ReplicaAdmin {
       String detail = request.url().host() + ":" + request.url().port() + ": " + e.getMessage();
       throw ForeignCertificateException.isIn(e)
           ? new GrapevineException(401, "UNAUTHORIZED", "This is not the cluster's key", detail)
-          : new GrapevineException(0, UNREACHABLE, "The replica manager does not answer", detail);
+          : new GrapevineException(0, UNREACHABLE, "The replica manager is not responding", detail);
     } catch (InvalidJsonException e) {
       throw new GrapevineException(
-          0, "NOT_AN_ANSWER", "This answer is not from a replica manager", e.getMessage());
+          0, "NOT_AN_ANSWER", "This response is not from a replica manager", e.getMessage());
     }
   }
 }

@@ -40,7 +40,7 @@ final class AccountCommand {
         "  grapevine account create bob --role courier --password-file bob.txt",
         "  grapevine account create vine --role restaurant --cluster-key data/cluster.key",
         "",
-        "A name can be used once only, whether in upper or lower case. Operators",
+        "Names are unique, ignoring case. Only operators can",
         "create the accounts with the roles restaurant and operator."
       })
   static void create(
@@ -107,7 +107,7 @@ final class AccountCommand {
       footer = {
         "  grapevine account delete ann",
         "",
-        "Nobody can log in with it or use its name again. Its orders and other data",
+        "Nobody can log in to the account or reuse its name. Its orders and other data",
         "stay. To remove those too, use: grapevine account erase"
       })
   static void delete(
@@ -147,13 +147,13 @@ final class AccountCommand {
         request,
         answer ->
             name == null
-                ? "This restaurant has no owner any more."
+                ? "This restaurant no longer has an owner."
                 : "Owner: " + answer.as(Owned.class).owner().name());
   }
 
   @Command(
       name = "login",
-      description = "Log in, until you log out or the session expires.",
+      description = "Log in. The session lasts until you log out or it expires.",
       footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt"})
   static void login(
       @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
@@ -182,12 +182,12 @@ final class AccountCommand {
 
   @Command(
       name = "name",
-      description = "Register a name that nobody else has.",
+      description = "Register a unique name for an account or a restaurant.",
       footer = {
         "  grapevine name account \"Ada King\"",
         "  grapevine name restaurant \"The Vine\" --json",
         "",
-        "The name is yours in upper and lower case."
+        "Names are compared without regard to case."
       })
   static void name(
       @Parameters(index = "0", paramLabel = "KIND", description = "account or restaurant.")

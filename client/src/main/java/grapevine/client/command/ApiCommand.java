@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "api",
     description = {
-      "Send any request of the HTTP API, and print the answer as it is.",
-      "It uses your session, gives each write a key, and tries the next front end if one fails. A refusal is printed too, and explained on stderr."
+      "Send any request to the HTTP API and print the raw response.",
+      "The command uses your session, adds an idempotency key to each write, and tries the next front end if one fails. An error response is also printed, and explained on stderr."
     },
     footer = {
       "  grapevine api GET '/v1/orders?limit=5'",
@@ -53,7 +53,7 @@ final class ApiCommand extends Invocation implements Callable<Integer> {
       description = "GET, POST, PUT or DELETE.")
   private String method;
 
-  @Parameters(index = "1", paramLabel = "PATH", description = "Such as /v1/orders?limit=5.")
+  @Parameters(index = "1", paramLabel = "PATH", description = "For example /v1/orders?limit=5.")
   private String path;
 
   @Parameters(
@@ -110,13 +110,13 @@ final class ApiCommand extends Invocation implements Callable<Integer> {
           default -> throw new UsageException("METHOD must be GET, POST, PUT or DELETE");
         };
     if (path.contains("{")) {
-      throw new UsageException("PATH has braces: write the value in their place");
+      throw new UsageException("PATH contains a {placeholder}: replace it with a value");
     }
     try {
       return maker.apply(path);
     } catch (IllegalArgumentException e) {
       throw new UsageException(
-          "PATH must be such as /v1/orders; to choose a server, use --front-end");
+          "PATH must look like /v1/orders; to choose a server, use --front-end");
     }
   }
 

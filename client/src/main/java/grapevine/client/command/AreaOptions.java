@@ -19,7 +19,7 @@ final class AreaOptions {
       arity = "1..2",
       hideParamSyntax = true,
       description =
-          "Only deliveries from restaurants near here, the nearest first. If its position is not known, those of its district.")
+          "Only deliveries from restaurants near this postcode, nearest first. If the postcode's location is unknown, its district is used.")
   private List<String> postcode;
 
   /** Two words, so that 2 miles needs no quotes. */
@@ -29,7 +29,7 @@ final class AreaOptions {
       arity = "1..2",
       hideParamSyntax = true,
       completionCandidates = Distances.class,
-      description = "How near, such as 3km, 2 miles or 800m. Default: 5km.")
+      description = "Maximum distance, such as 3km, 2 miles or 800m. Default: 5km.")
   private List<String> within;
 
   @Option(
@@ -54,7 +54,7 @@ final class AreaOptions {
       throw new UsageException("--within needs --postcode, the place to measure from");
     }
     if (districts != null && postcode != null) {
-      throw new UsageException("--districts does not go with --postcode: leave one out");
+      throw new UsageException("--districts cannot be combined with --postcode");
     }
     return districts != null
         ? Optional.of(new Area(null, 0, String.join(" ", districts).strip()))

@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
       "  grapevine backup monday.db --cluster-key data/cluster.key \\",
       "    --replica http://10.0.0.1:7100",
       "  grapevine backup /backups --erasures-only --cluster-key data/cluster.key",
-      "Beside FILE it keeps the list of erasures, which a restore does again.",
-      "Keep the cluster key with it. To restore the backup: ./grapevine restore"
+      "The erasure list is saved next to FILE; a restore repeats those erasures.",
+      "Keep the cluster key with the backup. To restore: ./grapevine restore"
     })
 final class BackupCommand extends Invocation implements Callable<Integer> {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -52,7 +52,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
 
   private record Erasures(String file, int count) {
     String line() {
-      return "List of erasures: %s (%,d)".formatted(file, count);
+      return "Erasure list: %s (%,d)".formatted(file, count);
     }
   }
 
@@ -76,7 +76,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
 
   @Option(
       names = "--erasures-only",
-      description = "Only update the list of erasures. FILE is the list, or its folder.")
+      description = "Only update the erasure list. FILE is the list or its folder.")
   private boolean isErasuresOnly;
 
   @Option(names = "--json", description = "Print file, replica manager and size as JSON.")
@@ -157,7 +157,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
             .fetch(candidates, ClusterTls.ofOperator(key));
     result.problems().forEach(screen::notice);
     if (result.erasures().isEmpty()) {
-      screen.notice("No replica manager sent the list of erasures, so " + list + " is not updated");
+      screen.notice("No replica manager sent the erasure list, so " + list + " was not updated");
       return Optional.empty();
     }
     return Optional.of(new Erasures(list.toString(), result.erasures().getAsInt()));
@@ -165,7 +165,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
 
   private static String notKept(IOException e) {
     // The message of a FileSystemException is only a path.
-    return "The list of erasures is not updated: "
+    return "The erasure list was not updated: "
         + (e instanceof FileSystemException ? "cannot write there (" + e + ")" : e.getMessage());
   }
 
@@ -188,10 +188,9 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
     erasures.filter(kept -> !json).ifPresent(kept -> screen.line(kept.line()));
     if (!lacking.isEmpty()) {
       screen.notice(
-          "Photos that the backup lacks: "
+          "Photos missing from the backup: "
               + lacking.size()
-              + ". No replica manager that was asked has them. Back up again when all answer;"
-              + " --json lists the photos.");
+              + ". None of the replica managers that responded has them. Back up again when all" + " are running; --json lists the photos.");
     }
   }
 

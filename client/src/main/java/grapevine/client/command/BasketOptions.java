@@ -30,7 +30,7 @@ final class BasketOptions {
       description = "A dish, its quantity (default 1) and choice ids; repeat it for more dishes.")
   private List<String> items;
 
-  @Option(names = "--collection", description = "Collect it yourself; nothing is delivered.")
+  @Option(names = "--collection", description = "Order for collection instead of delivery.")
   private boolean collection;
 
   @Option(names = "--voucher", paramLabel = "CODE", description = "Voucher code.")

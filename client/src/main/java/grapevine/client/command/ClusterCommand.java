@@ -54,10 +54,9 @@ final class ClusterCommand {
   @Command(
       name = "retire",
       description = {
-        "Remove a replica manager for good that is dead or cannot be restarted.",
-        "A majority must agree. The others keep all the records that they have from it. If it is"
-            + " started again, it joins as a new member and adds the records that only it had.",
-        "A process that was invited is shut out, and its key does not count any more."
+        "Permanently remove a replica manager that is dead or cannot be restarted.",
+        "A majority of the members must agree. The other members keep all records that" + " they received from the retired one. If it is started again, it joins as a new" + " member and adds the records that only it had.",
+        "If the process joined by invitation, its key is revoked."
       },
       footerHeading = "%nExample:%n",
       footer = {
@@ -67,7 +66,7 @@ final class ClusterCommand {
   static void retire(
       @Mixin MemberCall call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.") String name,
-      @Option(names = "--front-end", description = "NAME is a front end that was invited.")
+      @Option(names = "--front-end", description = "NAME is a front end that joined by invitation.")
           boolean isFrontEnd) {
     record Retire(String name, Boolean frontEnd) {}
     String json = Codec.write(new Retire(name, isFrontEnd ? true : null));
@@ -76,7 +75,7 @@ final class ClusterCommand {
         (screen, answer) -> {
           if (isFrontEnd) {
             return List.of(
-                "Front end " + name + " is shut out; another invitation lets it in again");
+                "Front end " + name + " is now blocked; it needs a new invitation to rejoin");
           }
           return List.of(
               "Retired %s; the cluster keeps its records up to number %d"
@@ -88,8 +87,7 @@ final class ClusterCommand {
       name = "leave",
       description = {
         "Remove a running replica manager from the cluster.",
-        "It takes no more calls, waits until the others have all its data, and then stops with exit"
-            + " code 0."
+        "The replica manager stops accepting calls, waits until the other members have" + " all its data, and then stops with exit code 0."
       },
       footerHeading = "%nExample:%n",
       footer = {
@@ -120,12 +118,12 @@ final class ClusterCommand {
         call,
         name,
         "OFFLINE",
-        "takes no more calls; to undo this: grapevine cluster resume " + name);
+        "no longer accepts calls; to undo this: grapevine cluster resume " + name);
   }
 
   @Command(
       name = "resume",
-      description = "Let a drained replica manager take calls again.",
+      description = "Let a drained replica manager accept calls again.",
       footerHeading = "%nExample:%n",
       footer = {
         "  grapevine cluster resume rm3 --url http://127.0.0.1:8180 \\",
@@ -134,7 +132,7 @@ final class ClusterCommand {
   static void resume(
       @Mixin MemberCall call,
       @Parameters(paramLabel = "NAME", description = "The drained replica manager.") String name) {
-    setStatus(call, name, "AUTO", "takes calls again");
+    setStatus(call, name, "AUTO", "accepts calls again");
   }
 
   /** With AUTO, the replica manager sets its own. */

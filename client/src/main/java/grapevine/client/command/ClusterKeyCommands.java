@@ -27,22 +27,21 @@ final class ClusterKeyCommands {
       name = "invite",
       sortOptions = false,
       description = {
-        "Print a code that lets one new process into the cluster.",
-        "With it, 'grapevine cluster accept' on the new machine gets a key that is for this process"
-            + " only. So the cluster's own key need not leave this machine."
+        "Print an invitation code that lets one new process join the cluster.",
+        "On the new machine, 'grapevine cluster accept' exchanges the code for a key" + " that only this process can use, so the cluster key can stay on this machine."
       },
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster invite fe3 --cluster-key data/cluster.key")
   static void invite(
       @Option(
               names = "--replica-manager",
-              description = "It is a replica manager, not a front end.")
+              description = "Invite a replica manager instead of a front end.")
           boolean isReplicaManager,
       @Option(
               names = "--minutes",
               defaultValue = "60",
               paramLabel = "N",
-              description = "How long the code can be used (default: ${DEFAULT-VALUE}).")
+              description = "How long the code is valid (default: ${DEFAULT-VALUE}).")
           int minutes,
       @Option(
               names = "--cluster-key",
@@ -54,7 +53,7 @@ final class ClusterKeyCommands {
       @Parameters(paramLabel = "NAME", description = "The name of the new process.") String name,
       @Mixin Invocation user) {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,31}")) {
-      throw new UsageException("a name has 1 to 32 letters, digits, '-' and '_'");
+      throw new UsageException("NAME must be 1 to 32 letters, digits, '-' and '_'");
     }
     if (minutes < 1 || minutes > Invitation.LIFETIME_MAX.toMinutes()) {
       throw new UsageException(
@@ -80,25 +79,25 @@ final class ClusterKeyCommands {
       sortOptions = false,
       description = {
         "Get the key of a new process with the code from 'grapevine cluster invite'.",
-        "Start the process with this file as its --cluster-key. It renews the key by itself."
+        "Start the process with this file as its --cluster-key. The process renews its key automatically."
       },
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster accept CODE --url http://10.0.0.1:7100 --to fe3.key")
   static void accept(
-      @Parameters(paramLabel = "CODE", arity = "1..*", description = "The code.") String[] code,
+      @Parameters(paramLabel = "CODE", arity = "1..*", description = "The invitation code.") String[] code,
       @Option(
               names = "--url",
               required = true,
               paramLabel = "URL",
               description = "A running replica manager that has the cluster's key.")
           String url,
-      @Option(names = "--to", required = true, paramLabel = "FILE", description = "The new file.")
+      @Option(names = "--to", required = true, paramLabel = "FILE", description = "File to write the key to.")
           Path file,
       @Option(names = "--json", description = "Print {\"process\": ..., \"file\": ...}.")
           boolean json,
       @Mixin Invocation user) {
     if (Files.exists(file)) {
-      throw new UsageException(file + " exists already: name another file, or delete it");
+      throw new UsageException(file + " already exists: choose a different file, or delete it");
     }
     try {
       ProcessCredentials key = CertificateClient.first(address(url), String.join("", code));
@@ -108,12 +107,12 @@ final class ClusterKeyCommands {
       user.screen().line(json ? document : file + " is the " + key);
     } catch (CertificateClient.Refused e) {
       throw new GrapevineException(
-          403, "NOT_INVITED", "The replica manager gives no key", e.getMessage());
+          403, "NOT_INVITED", "The replica manager refused to issue a key", e.getMessage());
     } catch (IOException e) {
       throw new GrapevineException(
           0,
           ReplicaAdmin.UNREACHABLE,
-          "There is no key yet",
+          "Could not get a key",
           url + ", or " + file + ": " + e.getMessage());
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
@@ -124,7 +123,7 @@ final class ClusterKeyCommands {
     try {
       return HostPort.parse(url.strip().replaceFirst("^https?://", "").replaceFirst("/$", ""));
     } catch (IllegalArgumentException e) {
-      throw new UsageException("--url must be such as http://10.0.0.1:7100, not '" + url + "'");
+      throw new UsageException("--url must look like http://10.0.0.1:7100, not '" + url + "'");
     }
   }
 
@@ -142,7 +141,7 @@ final class ClusterKeyCommands {
       @Option(
               names = "--metrics",
               description =
-                  "Print the token that opens /metrics, also of front ends, and nothing else.")
+                  "Print a token that only gives access to /metrics, on any process.")
           boolean isForMetrics,
       @Option(names = "--json", description = "Print it as {\"credential\": ...}.") boolean json,
       @Mixin Invocation user) {

@@ -38,7 +38,7 @@ final class ConnectionOptions {
       description = "How long to wait for one front end (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
-  @Option(names = "--verbose", description = "Print each request, answer and retry on stderr.")
+  @Option(names = "--verbose", description = "Print each request, response and retry on stderr.")
   private boolean verbose;
 
   Connection connect(UserTerminal terminal) {

@@ -25,16 +25,16 @@ final class DeliverToOptions {
   @Option(
       names = "--note",
       paramLabel = "TEXT",
-      description = "Note for the kitchen, and without --door-note for the courier too.")
+      description = "Note for the kitchen. Without --door-note, the courier also sees it.")
   private String note;
 
-  @Option(names = "--door-note", paramLabel = "TEXT", description = "Note for whoever delivers.")
+  @Option(names = "--door-note", paramLabel = "TEXT", description = "Note for the courier or driver.")
   private String doorNote;
 
   @Option(
       names = "--expected-total-pence",
       paramLabel = "PENCE",
-      description = "Do not order if the total has changed from this.")
+      description = "Place the order only if the total is still this amount.")
   private Long expectedTotalPence;
 
   boolean isComplete() {

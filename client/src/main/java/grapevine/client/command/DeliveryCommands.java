@@ -44,12 +44,12 @@ final class DeliveryCommands {
         "  grapevine deliveries --restaurant RESTAURANT"
       })
   static void deliveries(
-      @Option(names = "--mine", description = "Only those that you have claimed and not finished.")
+      @Option(names = "--mine", description = "Only your own unfinished deliveries.")
           boolean mine,
       @Option(
               names = "--restaurant",
               paramLabel = "ID",
-              description = "Only those of this restaurant.")
+              description = "Only deliveries from this restaurant.")
           String restaurant,
       @Mixin AreaOptions near,
       @Mixin PageOptions page,
@@ -60,7 +60,7 @@ final class DeliveryCommands {
     Optional<Area> area = near.area();
     if (area.isPresent() && (mine || restaurant != null)) {
       throw new UsageException(
-          area.get().option() + " does not go with --mine or --restaurant: leave one out");
+          area.get().option() + " cannot be combined with --mine or --restaurant");
     }
     Request everywhere =
         Requests.deliveries(mine).withOptionalParameter("restaurantId", restaurant);
@@ -72,7 +72,7 @@ final class DeliveryCommands {
         (screen, answer) -> {
           String where = area.map(chosen -> " " + AreaText.of(chosen, answer)).orElse("");
           String ifEmpty =
-              mine ? "You have no deliveries." : "No deliveries wait for a courier" + where + ".";
+              mine ? "You have no deliveries." : "No deliveries are waiting for a courier" + where + ".";
           return OrderText.page(screen, answer, ifEmpty);
         });
   }
@@ -89,7 +89,7 @@ final class DeliveryCommands {
 
   @Command(
       name = "release",
-      description = "Give a claimed delivery back.",
+      description = "Release a delivery that you claimed.",
       footer = {"  grapevine release ORDER", "  grapevine release ORDER --key KEY"})
   static void release(@Mixin OrderArgument order, @Mixin ApiWrite call) {
     call.confirm(

@@ -35,7 +35,7 @@ final class DishCommand {
   /** The options that describe a dish, for add and edit. */
   static final class Details {
 
-    @Option(names = "--description", paramLabel = "TEXT", description = "What is in it.")
+    @Option(names = "--description", paramLabel = "TEXT", description = "Description of the dish.")
     private String description;
 
     @Option(names = "--category", paramLabel = "TEXT", description = "Menu section.")
@@ -62,19 +62,19 @@ final class DishCommand {
 
     @Option(
         names = "--no-allergens",
-        description = "State that it has none of the 14 allergens that have to be named.")
+        description = "Declare that the dish contains none of the 14 regulated allergens.")
     private boolean isWithoutAllergens;
 
     @Option(
         names = "--option",
         paramLabel = "\"NAME: CHOICE, CHOICE\"",
-        description = "The customer chooses one; repeatable; none to remove all.")
+        description = "Choices of which the customer picks one; repeatable; none to remove all.")
     private List<String> options;
 
     @Option(
         names = "--extra",
         paramLabel = "CHOICE",
-        description = "The customer can add it; repeatable. Replaces all options, too.")
+        description = "An optional extra; repeatable. Also replaces all existing options.")
     private List<String> extras;
 
     /** A component that is null is not changed. */
@@ -121,9 +121,9 @@ final class DishCommand {
         "    --option \"Size: Small, Large +1.50\" --option \"Base: Thin, Thick\" \\",
         "    --extra \"Cheese +0.80 (vegetarian, milk)\" --extra \"Chilli (vegan, none)\"",
         "",
-        "Prices in options are pounds on top. Brackets have the choice's diets and",
-        "allergens, or none. Without them, customers are told to ask you.",
-        "A plain size, such as Large or 12 inch, has those of its dish."
+        "A price in an option is a surcharge in pounds. Brackets list a choice's diets",
+        "and allergens, or none. Without brackets, customers are told to ask you.",
+        "A plain size, such as Large or 12 inch, inherits them from its dish."
       })
   static void add(
       @Mixin RestaurantArgument restaurant,
@@ -183,7 +183,7 @@ final class DishCommand {
       @Option(
               names = "--until",
               paramLabel = "INSTANT",
-              description = "When it can be had again, or tomorrow. Default: when you say so.")
+              description = "When the dish is back in stock, or tomorrow. Default: until you mark it as in stock.")
           String until,
       @Mixin ApiWrite call) {
     String back = until == null ? null : RelativeTime.untilWord(until);

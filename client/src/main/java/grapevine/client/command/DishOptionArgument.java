@@ -104,6 +104,6 @@ final class DishOptionArgument {
     String example =
         option.equals("--extra") ? "\"Cheese +0.80 (milk)\"" : "\"Size: Small, Large +1.50\"";
     return new UsageException(
-        "%s '%s' is not clear: write it like %s".formatted(option, text, example));
+        "%s '%s' is not valid: write it like %s".formatted(option, text, example));
   }
 }

@@ -26,7 +26,7 @@ final class ErasureWait {
       paramLabel = "SECONDS",
       defaultValue = "120",
       description =
-          "How long to wait for the end, if no order is open (default: ${DEFAULT-VALUE}).")
+          "How long to wait for the erasure to finish, if no order is open (default: ${DEFAULT-VALUE}).")
   private int waitSeconds;
 
   static Request look(String id) {
@@ -67,7 +67,7 @@ final class ErasureWait {
     Erasure erasure = now.as(Erasure.class);
     if (!erasure.isComplete()) {
       // Before the wait, which the user may interrupt. Not wrapped, so that it can be copied.
-      screen.notice("The erasure goes on without this command. To look again:");
+      screen.notice("The erasure continues in the background. To check its progress:");
       screen
           .err()
           .println("  grapevine account erasure " + erasure.id() + (isOwn ? " --forget" : ""));
@@ -97,7 +97,7 @@ final class ErasureWait {
     try {
       HistoryFile.delete(terminal.environment());
     } catch (IOException e) {
-      terminal.screen().notice("Delete your history of typed lines yourself: " + e.getMessage());
+      terminal.screen().notice("Could not delete your input history; please delete it yourself: " + e.getMessage());
     }
   }
 

@@ -42,7 +42,7 @@ final class ExerciseCommand {
           String order,
       @Mixin ApiCall call) {
     if ((number == 1) != (order != null)) {
-      throw new UsageException("exercise 1 needs an order's id, and only that one");
+      throw new UsageException("give an order's id for exercise 1, and for no other exercise");
     }
     Answer found =
         call.run(

@@ -32,7 +32,7 @@ final class HoursCommand {
 
   @Command(
       name = "hours",
-      description = "Show or set your restaurant's opening hours, for the whole week at once.",
+      description = "Show or set your restaurant's opening hours for the whole week.",
       footer = {
         "  grapevine hours RESTAURANT",
         "  grapevine hours RESTAURANT tue-thu=12:00-14:30,17:00-22:00 fri-sat=17:00-01:30",
@@ -51,12 +51,12 @@ final class HoursCommand {
       @Option(
               names = "--date",
               paramLabel = "\"DATE FROM-TO\"",
-              description = "Other hours on one date; repeatable. Other dates stay.")
+              description = "Special hours for one date; repeatable. Other dates are kept.")
           List<String> dates,
       @Option(
               names = "--last-orders",
               paramLabel = "MINUTES",
-              description = "So long before closing the last orders are taken; 0 for none.")
+              description = "Stop taking orders this many minutes before closing; 0 for no cut-off.")
           Integer lastOrders,
       @Mixin RestaurantSetting setting) {
     setting.showOrChange(

@@ -14,7 +14,7 @@ final class JsonOption {
     List<String> of(Screen screen, Answer answer);
   }
 
-  @Option(names = "--json", description = "Print the answer as unchanged JSON, even an error.")
+  @Option(names = "--json", description = "Print the raw JSON response, even for an error.")
   private boolean json;
 
   boolean isOn() {

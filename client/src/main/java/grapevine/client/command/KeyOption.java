@@ -11,7 +11,7 @@ final class KeyOption {
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "Key for repeating a command without doing it twice. Default: random.")
+      description = "Idempotency key, which makes the command safe to retry. Default: random.")
   private String key;
 
   boolean isGiven() {

@@ -105,7 +105,7 @@ final class KitchenCommands {
               names = "--find",
               paramLabel = "TEXT",
               description =
-                  "Only orders with this number, name, phone or dish, also finished ones.")
+                  "Search open and finished orders by number, name, phone or dish.")
           String find,
       @Mixin PageOptions page,
       @Mixin ApiCall call) {
@@ -120,7 +120,7 @@ final class KitchenCommands {
       request = page.of(Requests.inbox(restaurant.id(), all ? "all" : status));
     }
     String ifNone = all ? "No orders yet." : "No open orders.";
-    String ifEmpty = find == null ? ifNone : "No such order among these.";
+    String ifEmpty = find == null ? ifNone : "No matching orders.";
     call.read(request, (screen, answer) -> OrderText.page(screen, answer, ifEmpty));
   }
 
@@ -131,7 +131,7 @@ final class KitchenCommands {
         "  grapevine shorten ORDER 2=0",
         "  grapevine shorten ORDER 1=1 3=0 --reason \"the last one\"",
         "",
-        "2=0 means: nothing is left of the second dish. The customer may cancel."
+        "2=0 removes the second dish completely. The customer may then cancel."
       })
   static void shorten(
       @Mixin OrderArgument order,
@@ -139,7 +139,7 @@ final class KitchenCommands {
               index = "1..*",
               arity = "1..*",
               paramLabel = "LINE=LEFT",
-              description = "A line of the order, from 1, and how many are left.")
+              description = "An order line, counted from 1, and its new quantity.")
           Map<Integer, Integer> left,
       @Option(names = "--reason", paramLabel = "TEXT", description = "The customer sees it.")
           String reason,

@@ -31,7 +31,7 @@ final class LimitCommands {
 
   @Command(
       name = "pause",
-      description = "Take no new orders for a while, or show if your restaurant is paused.",
+      description = "Pause new orders, or show whether your restaurant is paused.",
       footer = {
         "  grapevine pause RESTAURANT",
         "  grapevine pause RESTAURANT --for 45m",
@@ -49,7 +49,7 @@ final class LimitCommands {
           String when,
       @Option(names = "--for", paramLabel = "TIME", description = "How long: 45m, 1h30m.")
           String time,
-      @Option(names = "--until", paramLabel = "INSTANT", description = "When it ends, or tomorrow.")
+      @Option(names = "--until", paramLabel = "INSTANT", description = "When the pause ends, or tomorrow.")
           String until,
       @Mixin RestaurantSetting setting) {
     List<String> given = Stream.of(when, time, until).filter(Objects::nonNull).toList();
@@ -82,7 +82,7 @@ final class LimitCommands {
 
   @Command(
       name = "slots",
-      description = "Show for which times a restaurant takes orders, or limit its orders.",
+      description = "Show a restaurant's time slots, or limit the orders per slot.",
       footer = {
         "  grapevine slots RESTAURANT --postcode \"DH1 3LE\" --date 2026-12-24",
         "  grapevine slots RESTAURANT --per-quarter 4",
@@ -98,7 +98,7 @@ final class LimitCommands {
       @Option(
               names = "--per-quarter",
               paramLabel = "N",
-              description = "Take at most N orders for each quarter of an hour, or unlimited.")
+              description = "Maximum number of orders per 15-minute slot, or unlimited.")
           String perQuarter,
       @Mixin ApiWrite call) {
     if (perQuarter == null) {
@@ -170,7 +170,7 @@ final class LimitCommands {
       @Option(
               names = "--limit-per-customer",
               paramLabel = "N",
-              description = "Number of orders of one customer that can use it (default: no limit).")
+              description = "Number of times that one customer can use it (default: no limit).")
           Integer limitPerCustomer,
       @Parameters(paramLabel = "CODE", description = "3 to 32 letters A-Z, digits and dashes.")
           String code,

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
       "3:there is no member with that name",
       "4:this is not the cluster's key",
       "5:not possible now; the message says what to do first",
-      "6:no answer, no majority, or not finished in time: try again"
+      "6:no response, no majority, or not finished in time: try again"
     })
 final class MemberCall extends Invocation {
   /** Longer than a replica manager itself takes before it gives up. */

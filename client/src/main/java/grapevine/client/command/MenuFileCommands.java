@@ -26,24 +26,24 @@ final class MenuFileCommands {
 
   @Command(
       name = "import",
-      description = "Add and change dishes as a file says: a table, or an export of your till.",
+      description = "Add and update dishes from a spreadsheet or an export from your till.",
       footer = {
         "  grapevine dish import RESTAURANT menu.csv --dry-run",
         "  grapevine dish import RESTAURANT menu.xlsx --prices pounds",
         "  grapevine dish import RESTAURANT menu.xlsx --sheet Food --column name=C",
         "",
-        "--dry-run changes nothing and shows how the file is understood. If a file",
-        "cannot be understood, nothing is changed and the exit code is 4."
+        "--dry-run previews the import without changing anything. If the file",
+        "cannot be read as a menu, nothing is changed and the exit code is 4."
       })
   static int importMenu(
       @Mixin RestaurantArgument restaurant,
       @Parameters(index = "1", paramLabel = "FILE", description = "CSV, Excel, JSON or a web page.")
           Path file,
-      @Option(names = "--dry-run", description = "Only show what the file says.") boolean isDryRun,
+      @Option(names = "--dry-run", description = "Preview the import; change nothing.") boolean isDryRun,
       @Option(
               names = "--prices",
               paramLabel = "UNIT",
-              description = "pounds or pence, if the file does not say it.")
+              description = "pounds or pence, if the file does not specify the unit.")
           String prices,
       @Option(
               names = "--replace",
@@ -58,7 +58,7 @@ final class MenuFileCommands {
               names = "--column",
               paramLabel = "USE=COLUMN",
               description =
-                  "Take this column, by name, letter or number, for the name, price, heading, description, size, diet, allergens or available. USE=none takes no column. Can be repeated.")
+                  "Map a column (by name, letter or number) to a field: name, price, heading, description, size, diet, allergens or available. USE=none maps no column to the field. Repeatable.")
           List<String> columns,
       @Mixin ApiWrite call) {
     List<String> chosen = columns == null ? List.of() : columns;
@@ -111,7 +111,7 @@ final class MenuFileCommands {
         "  grapevine dish export RESTAURANT menu.xlsx",
         "  grapevine dish export RESTAURANT --format json",
         "",
-        "You can edit the file and bring it back with: grapevine dish import"
+        "You can edit the file and import it again with: grapevine dish import"
       })
   static void exportMenu(
       @Mixin RestaurantArgument restaurant,
@@ -120,7 +120,7 @@ final class MenuFileCommands {
       @Option(
               names = "--format",
               paramLabel = "FORMAT",
-              description = "csv, json or xlsx. Default: as FILE ends, else csv.")
+              description = "csv, json or xlsx. Default: FILE's extension, else csv.")
           String format,
       @Option(names = "--force", description = "Replace FILE if it exists.") boolean isForced,
       @Mixin ApiCall call) {

@@ -49,7 +49,7 @@ final class MessageCommand {
 
   /** Exactly one of these options is given. */
   static final class Receiver {
-    @Option(names = "--order", paramLabel = "ORDER", description = "All involved in an order.")
+    @Option(names = "--order", paramLabel = "ORDER", description = "Everyone involved in an order.")
     private String order;
 
     @Option(names = "--to", paramLabel = "NAME", description = "One account.")
@@ -96,10 +96,10 @@ final class MessageCommand {
     @Option(names = "--unread", description = "Only unread messages.")
     private boolean unread;
 
-    @Option(names = "--order", paramLabel = "ORDER", description = "Only those about an order.")
+    @Option(names = "--order", paramLabel = "ORDER", description = "Only messages about this order.")
     private String order;
 
-    @Option(names = "--with", paramLabel = "NAME", description = "Only those with this account.")
+    @Option(names = "--with", paramLabel = "NAME", description = "Only your conversation with this account.")
     private String account;
 
     Request request() {

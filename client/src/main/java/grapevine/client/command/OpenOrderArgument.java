@@ -46,7 +46,7 @@ final class OpenOrderArgument {
     if (ids.isEmpty()) {
       throw new UsageException(
           number
-              + " is not among the open orders of your kitchens or your deliveries: check the number and who is logged in, or give the order's id");
+              + " is not an open order of your restaurants or one of your deliveries: check the number and who is logged in, or give the order's id");
     }
     if (ids.size() > 1) {
       throw new UsageException(

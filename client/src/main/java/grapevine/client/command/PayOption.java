@@ -17,7 +17,7 @@ final class PayOption {
   @Option(
       names = "--pay",
       paramLabel = "WAY",
-      description = "How you pay: " + PayWord.ALL + ". Default: at the door.")
+      description = "Payment method: " + PayWord.ALL + ". Default: at the door.")
   private String way;
 
   /** Null if none is given. */
@@ -37,7 +37,7 @@ final class PayOption {
       return answer;
     }
     screen.notice(
-        "The restaurant sees your order when it is paid. To pay at the door instead, press Ctrl-C and type: grapevine pay %s cash (or card)"
+        "The restaurant receives your order once you have paid. To pay at the door instead, press Ctrl-C and type: grapevine pay %s cash (or card)"
             .formatted(unpaid.id()));
     new PaymentWait(api, screen.err()::println).await(unpaid, () -> false);
     Answer now = api.send(Requests.order(unpaid.id()));
@@ -47,7 +47,7 @@ final class PayOption {
           409,
           "NOT_PAID",
           "The order is not paid",
-          order.isCalledOff() ? OrderText.ending(order) : "To go on: grapevine pay " + order.id());
+          order.isCalledOff() ? OrderText.ending(order) : "To pay: grapevine pay " + order.id());
     }
     return now;
   }

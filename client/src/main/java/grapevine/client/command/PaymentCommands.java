@@ -21,7 +21,7 @@ final class PaymentCommands {
 
   @Command(
       name = "pay",
-      description = "Pay an order that waits for it: online, or at the door instead.",
+      description = "Pay for an unpaid order online, or switch to paying at the door.",
       footer = {"  grapevine pay ORDER", "  grapevine pay ORDER cash"})
   static void pay(
       @Mixin OrderArgument order,
@@ -45,19 +45,19 @@ final class PaymentCommands {
 
   @Command(
       name = "refund",
-      description = "Give back all or a part of what was paid for an order.",
+      description = "Refund an order in full or in part.",
       footer = {
         "  grapevine refund ORDER --pounds 4.50 --reason \"the rice was missing\"",
         "  grapevine refund ORDER --all --reason \"it arrived cold\"",
         "",
-        "Money that was paid online goes back by itself. Money that was paid at the",
-        "door you give back yourself, and this records it."
+        "An online payment is refunded automatically. If the customer paid at the",
+        "door, return the money yourself; this command only records the refund."
       })
   static void refund(
       @Mixin OrderArgument order,
       @Option(names = "--pounds", paramLabel = "AMOUNT", description = "How much: 4.50.")
           String pounds,
-      @Option(names = "--all", description = "All that is not refunded yet.") boolean isAll,
+      @Option(names = "--all", description = "Refund the whole remaining amount.") boolean isAll,
       @Option(
               names = "--reason",
               paramLabel = "TEXT",
@@ -80,12 +80,12 @@ final class PaymentCommands {
 
   @Command(
       name = "payments",
-      description = "Show or set the ways in which your restaurant can be paid.",
+      description = "Show or set the payment methods that your restaurant accepts.",
       footer = {
         "  grapevine payments RESTAURANT",
         "  grapevine payments RESTAURANT --take cash,card,online",
         "",
-        "Give all ways at once, and at least one at the door."
+        "List every method that you accept, including cash or card."
       })
   static void payments(
       @Option(names = "--take", paramLabel = "WAY", split = ",", description = PayWord.ALL + ".")

@@ -32,12 +32,12 @@ final class PersonalDataCommands {
 
   @Command(
       name = "export",
-      description = "Write all that is known of you as JSON. Guests can use it too.",
+      description = "Export your personal data as JSON. This also works for guests.",
       footer = {
         "  grapevine account export my-data.json",
         "  grapevine account export --account ann --cluster-key data/cluster.key",
         "",
-        "The page /privacy shows the same in words."
+        "The page /privacy shows the same data in readable form."
       })
   static void export(
       @Parameters(
@@ -83,9 +83,9 @@ final class PersonalDataCommands {
         "  grapevine account erase --account ann --yes --cluster-key data/cluster.key",
         "  grapevine account erase --order ORDER --whole-customer",
         "",
-        "Open orders finish first. Dishes, amounts and VAT stay. If you erase",
-        "yourself, this computer also forgets its history of typed lines, and at the",
-        "end your session. The exit code is 8 if the erasure is not complete yet."
+        "Open orders finish first. Dishes, amounts and VAT are kept. If you erase your",
+        "own data, your input history on this computer is deleted too, and finally",
+        "your session. The exit code is 8 if the erasure is not complete yet."
       })
   static int erase(
       @Option(names = "--account", paramLabel = "NAME", description = "Operators: this account.")
@@ -93,13 +93,13 @@ final class PersonalDataCommands {
       @Option(
               names = "--order",
               paramLabel = "ORDER",
-              description = "Operators: the order with this id. It can be given several times.")
+              description = "Operators: the order with this id; repeatable.")
           List<String> orders,
       @Option(
               names = "--whole-customer",
-              description = "With --order: also all else of its customer, even an account.")
+              description = "With --order: erase all of the customer's data, including any account.")
           boolean isWhole,
-      @Option(names = "--yes", description = "Do not ask whether you are sure.") boolean isSure,
+      @Option(names = "--yes", description = "Do not ask for confirmation.") boolean isSure,
       @Mixin ErasureWait wait,
       @Mixin PasswordOptions password,
       @Mixin OperatorOptions operator,
@@ -137,7 +137,7 @@ final class PersonalDataCommands {
 
   @Command(
       name = "erasure",
-      description = "Show how far an erasure is. It needs no login.",
+      description = "Show the progress of an erasure. No login is needed.",
       footer = {
         "  grapevine account erasure ID",
         "  grapevine account erasure ID --wait 0 --json",
@@ -145,11 +145,11 @@ final class PersonalDataCommands {
         "The exit code is 8 if the erasure is not complete yet."
       })
   static int erasure(
-      @Parameters(index = "0", paramLabel = "ID", description = "As account erase has printed it.")
+      @Parameters(index = "0", paramLabel = "ID", description = "The id that account erase printed.")
           String id,
       @Option(
               names = "--forget",
-              description = "It is your own: forget your history, and at the end your session.")
+              description = "For your own erasure: delete your input history, and your session when it completes.")
           boolean isOwn,
       @Mixin ErasureWait wait,
       @Mixin ApiCall call) {
@@ -180,7 +180,7 @@ final class PersonalDataCommands {
 
   private static void confirm(UserTerminal terminal, String whose) {
     ErasureText.warning(whose).forEach(terminal.screen()::notice);
-    String question = "To go on, type " + CONFIRMATION + ": ";
+    String question = "To confirm, type " + CONFIRMATION + ": ";
     LineSource input = terminal.input().get();
     if (!input.isEditor()) {
       terminal.screen().notice(question.strip());

@@ -7,28 +7,28 @@ import picocli.CommandLine.Option;
 /** The options that describe a restaurant. The front end checks their values. */
 final class ProfileOptions {
 
-  @Option(names = "--postcode", paramLabel = "P", description = "Where it is.")
+  @Option(names = "--postcode", paramLabel = "P", description = "The restaurant's postcode.")
   private String postcode;
 
   @Option(
       names = "--latitude",
       paramLabel = "DEGREES",
-      description = "The exact place, with --longitude.")
+      description = "Exact location; use with --longitude.")
   private Double latitude;
 
-  @Option(names = "--longitude", paramLabel = "DEGREES", description = "West of London it is < 0.")
+  @Option(names = "--longitude", paramLabel = "DEGREES", description = "Negative west of Greenwich.")
   private Double longitude;
 
-  @Option(names = "--cuisine", paramLabel = "NAME", description = "Such as indian; repeatable.")
+  @Option(names = "--cuisine", paramLabel = "NAME", description = "For example indian; repeatable.")
   private List<String> cuisines;
 
-  @Option(names = "--description", paramLabel = "TEXT", description = "What customers read first.")
+  @Option(names = "--description", paramLabel = "TEXT", description = "Description shown to customers.")
   private String description;
 
-  @Option(names = "--address", paramLabel = "TEXT", description = "Where customers collect.")
+  @Option(names = "--address", paramLabel = "TEXT", description = "Address for collection.")
   private String address;
 
-  @Option(names = "--phone", paramLabel = "NUMBER", description = "For customers.")
+  @Option(names = "--phone", paramLabel = "NUMBER", description = "Phone number for customers.")
   private String phone;
 
   @Option(names = "--delivery", negatable = true, description = "Whether it delivers.")
@@ -49,7 +49,7 @@ final class ProfileOptions {
       description = "Deliver to this district instead; repeatable.")
   private List<String> districts;
 
-  @Option(names = "--preparation", paramLabel = "MINUTES", description = "How long an order takes.")
+  @Option(names = "--preparation", paramLabel = "MINUTES", description = "Usual preparation time of an order.")
   private Integer preparation;
 
   boolean hasPlace() {

@@ -29,17 +29,17 @@ import picocli.CommandLine.Option;
       "  grapevine reorder ORDER --place",
       "  grapevine reorder ORDER --place --line1 \"1 North Road\" --note \"\"",
       "",
-      "Name, address, phone and notes are those of the earlier order, unless you give",
-      "others. --note \"\" leaves the note out.",
+      "Name, address, phone and notes are copied from the earlier order unless you give",
+      "new ones. --note \"\" leaves the note out.",
       "If a dish is no longer on the menu, --without-missing orders the rest."
     })
 final class ReorderCommand extends ApiWrite implements Runnable {
   @Mixin private OrderArgument order;
 
-  @Option(names = "--place", description = "Place the order, not only show its price.")
+  @Option(names = "--place", description = "Place the order instead of only showing its price.")
   private boolean place;
 
-  @Option(names = "--without-missing", description = "Order the rest if dishes are gone.")
+  @Option(names = "--without-missing", description = "Skip dishes that are no longer on the menu.")
   private boolean withoutMissing;
 
   @Mixin private DeliverToOptions to;
@@ -64,7 +64,7 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     }
     if (!basket.missing().isEmpty() && !withoutMissing) {
       throw new UsageException(
-          "not everything is on the menu now; to order the rest, add --without-missing");
+          "some dishes are no longer on the menu; to order the rest, add --without-missing");
     }
     QuoteRequest earlier = basket.basket();
     if (earlier.service() == Service.DELIVERY && !to.isComplete()) {

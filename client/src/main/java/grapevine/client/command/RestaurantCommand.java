@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code grapevine restaurant}: lets owners open restaurants and describe them. */
 final class RestaurantCommand {
-  private static final String HIDDEN = "Off the lists: customers do not find it, and cannot order.";
+  private static final String HIDDEN = "Hidden: customers cannot find this restaurant or order from it.";
 
   private record Listed(boolean listed) {}
 
@@ -33,7 +33,7 @@ final class RestaurantCommand {
 
   @Command(
       name = "restaurant",
-      description = "Open a restaurant, describe it, or take it off the lists.",
+      description = "Create, edit or hide a restaurant.",
       footer = {
         "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --cuisine pies",
         "  grapevine restaurant list",
@@ -55,7 +55,7 @@ final class RestaurantCommand {
 
   @Command(
       name = "add",
-      description = "Open a restaurant. It is yours, and closed until you set its hours.",
+      description = "Create a restaurant that you own. It is closed until you set its hours.",
       footer = {
         "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --cuisine pies",
         "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --radius 3km \\",
@@ -67,7 +67,7 @@ final class RestaurantCommand {
       @Mixin ProfileOptions profile,
       @Mixin ApiWrite call) {
     if (!profile.hasPlace()) {
-      throw new UsageException("say where it is, as in --postcode \"DH1 3LE\"");
+      throw new UsageException("give the restaurant's postcode, as in --postcode \"DH1 3LE\"");
     }
     call.write(
         Request.post("/v1/restaurants").withJson(profile.json(name)),
@@ -75,7 +75,7 @@ final class RestaurantCommand {
           Profile added = answer.as(Profile.class);
           String id = added.restaurantId();
           List<String> lines = new ArrayList<>();
-          lines.add(screen.good("Added. Customers can order when it has hours and dishes."));
+          lines.add(screen.good("Added. Customers can order once the restaurant has hours and dishes."));
           lines.addAll(ProfileText.lines(screen, added));
           lines.add("");
           lines.add("Next, set its hours:");
@@ -89,7 +89,7 @@ final class RestaurantCommand {
 
   @Command(
       name = "edit",
-      description = "Change what is given. An empty text, as in --phone \"\", removes it.",
+      description = "Edit a restaurant's profile. An empty value, as in --phone \"\", clears a field.",
       footer = {
         "  grapevine restaurant edit RESTAURANT --phone \"0191 334 2000\" --no-delivery",
         "  grapevine restaurant edit RESTAURANT --district DH1 --district DH7"
@@ -124,7 +124,7 @@ final class RestaurantCommand {
 
   @Command(
       name = "show",
-      description = "Show what a restaurant says of itself, and where it delivers.",
+      description = "Show a restaurant's profile and delivery area.",
       footer = "  grapevine restaurant show RESTAURANT")
   static void show(@Mixin RestaurantArgument restaurant, @Mixin ApiCall call) {
     call.runAndAskMore(
@@ -135,7 +135,7 @@ final class RestaurantCommand {
 
   @Command(
       name = "hide",
-      description = "Take a restaurant off the lists. It takes no orders then.",
+      description = "Hide a restaurant from customers and stop its orders.",
       footer = "  grapevine restaurant hide RESTAURANT")
   static void hide(@Mixin RestaurantArgument restaurant, @Mixin ApiWrite call) {
     setListed(call, restaurant.id(), false);
@@ -143,7 +143,7 @@ final class RestaurantCommand {
 
   @Command(
       name = "unhide",
-      description = "Put a restaurant back on the lists.",
+      description = "Make a hidden restaurant visible again.",
       footer = "  grapevine restaurant unhide RESTAURANT")
   static void unhide(@Mixin RestaurantArgument restaurant, @Mixin ApiWrite call) {
     setListed(call, restaurant.id(), true);
@@ -154,7 +154,7 @@ final class RestaurantCommand {
         Requests.changeSetting(id, "listed", Codec.write("listed", isListed)),
         (screen, answer) ->
             answer.as(Listed.class).listed()
-                ? List.of(screen.good("On the lists: customers find it."))
+                ? List.of(screen.good("Listed: customers can find this restaurant."))
                 : AffectedOrdersText.below(List.of(screen.bad(HIDDEN)), screen, answer));
   }
 
@@ -177,7 +177,7 @@ final class RestaurantCommand {
       }
     }
     return own.isEmpty()
-        ? screen.wrap("You have no restaurant. Open one with: grapevine restaurant add")
+        ? screen.wrap("You have no restaurant. Create one with: grapevine restaurant add")
         : RestaurantsText.lines(screen, own, true, hidden);
   }
 

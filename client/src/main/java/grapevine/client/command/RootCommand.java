@@ -38,7 +38,7 @@ import picocli.CommandLine.ScopeType;
       "4:refused by a rule",
       "5:conflict",
       "6:unreachable; nothing was changed",
-      "7:outcome unknown: repeat with the same key",
+      "7:outcome unknown: retry with the same key",
       "8:an erasure has begun, but is not complete yet",
       "130:interrupted"
     })

@@ -30,7 +30,7 @@ final class TermsCommand {
         "",
         "--fee 3000:0 means: no delivery fee for orders of 3000 pence or more.",
         "--zone \"3km +1.50 min 15\" means: from 3 km away, delivery costs 1.50",
-        "pounds more, and the minimum order is 15 pounds. Give all zones at once."
+        "pounds more, and the minimum order is 15 pounds. List all zones together."
       })
   static void terms(
       @Option(
@@ -46,7 +46,7 @@ final class TermsCommand {
       @Option(
               names = "--zone",
               paramLabel = "ZONE",
-              description = "Other terms from a distance on; repeatable; none to remove all.")
+              description = "Surcharge and minimum order beyond a distance; repeatable; none to remove all.")
           List<String> zones,
       @Mixin RestaurantSetting setting) {
     setting.showOrChange(
@@ -97,6 +97,6 @@ final class TermsCommand {
 
   private static UsageException wrongZone(String text) {
     return new UsageException(
-        "--zone '" + text + "' is not clear: write it like \"3km +1.50 min 15\"");
+        "--zone '" + text + "' is not valid: write it like \"3km +1.50 min 15\"");
   }
 }

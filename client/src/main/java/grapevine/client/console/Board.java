@@ -32,9 +32,9 @@ final class Board {
   private static final int MARGIN = 4;
   private static final int REMEMBERED_MAX = 1_000;
   private static final String MORE =
-      "There are older orders too. They appear when these are finished.";
+      "There are older orders too. They appear as you finish the listed ones.";
   private static final String MORE_FURTHER =
-      "There are more deliveries further away. They appear when these are taken.";
+      "There are more deliveries further away. They appear as nearer ones are claimed.";
 
   private enum Place {
     HERE,
@@ -138,7 +138,7 @@ final class Board {
         if (!claimed.contains(each.getKey())) {
           String name = entry.order().restaurantName();
           String which = name.isEmpty() ? OrderText.number(entry.order()) : name;
-          news.add(entry.number() + " is no longer here: " + which);
+          news.add(entry.number() + " is no longer available: " + which);
         }
       }
     }
@@ -219,7 +219,7 @@ final class Board {
       return Optional.of(screen.good(word) + number + ": " + told(screen, order));
     }
     if (known.isGone()) {
-      return Optional.of(number + " is here again: " + told(screen, order));
+      return Optional.of(number + " is back on the list: " + told(screen, order));
     }
     String was = known.order().status();
     String now = order.status();
@@ -230,7 +230,7 @@ final class Board {
     if (!isKitchen || courier.equals(OrderText.courier(known.order()))) {
       return Optional.empty();
     }
-    String what = courier.isEmpty() ? "The courier has given it back." : courier;
+    String what = courier.isEmpty() ? "The courier has released it." : courier;
     return Optional.of(number + ": " + OrderText.number(order) + ". " + what);
   }
 
@@ -316,7 +316,7 @@ final class Board {
             .toList();
     List<Entry> here = here();
     if (here.isEmpty()) {
-      return more.isEmpty() ? List.of("No open orders. New ones appear by themselves.") : more;
+      return more.isEmpty() ? List.of("No open orders. New ones appear automatically.") : more;
     }
     Table table =
         new Table(

@@ -28,7 +28,7 @@ public final class CourierConsole extends OrderConsole {
     super("courier", api, prompt, screen, new Board());
     this.area = area;
     add(Command.ofOrder("claim", "N", "claim a delivery", moves::claim));
-    add(moves.plain("release", "give a claimed delivery back"));
+    add(moves.plain("release", "release a delivery that you claimed"));
     add(moves.plain("pick-up", "mark it as on its way"));
     add(moves.plain("deliver", "mark it as delivered"));
     add(moves.withReason("fail", "mark a delivery as failed"));

@@ -75,7 +75,7 @@ public final class KitchenConsole extends OrderConsole {
             "stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
     add(Command.ofDish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
     add(Command.ofDish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
-    add(Command.of("pause", "45m|tomorrow", "take no orders for a while", this::pause));
+    add(Command.of("pause", "45m|tomorrow", "pause new orders", this::pause));
 
     add(Command.of("resume", "", "take orders again", none -> until(null)));
   }

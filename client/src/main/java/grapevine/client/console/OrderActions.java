@@ -92,7 +92,7 @@ final class OrderActions {
   List<String> less(String arguments) {
     String line = rest(arguments);
     if (!line.matches("[1-9][0-9]? +[0-9]{1,2}")) {
-      throw new Command.UsageError("Give a line of the order and how many are left of it.");
+      throw new Command.UsageError("Give an order line and its new quantity.");
     }
     String[] numbers = line.split(" +", -1);
     Map<Integer, Integer> left = Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
@@ -123,13 +123,13 @@ final class OrderActions {
 
   private List<String> write(Write write) {
     if (isUnknown()) {
-      throw new Command.UsageError("First type again, to repeat the unanswered command.");
+      throw new Command.UsageError("The last command got no response. Type \"again\" to retry it first.");
     }
     return send(write);
   }
 
   List<String> again(String nothing) {
-    return unknown.map(this::send).orElse(List.of("There is nothing to repeat."));
+    return unknown.map(this::send).orElse(List.of("There is no command to retry."));
   }
 
   private List<String> send(Write attempt) {
@@ -165,8 +165,8 @@ final class OrderActions {
       return List.of();
     }
     return List.of(
-        "We do not know whether this was done.",
-        "Type again to repeat it with its key:",
+        "We do not know whether the request succeeded.",
+        "Type \"again\" to retry it with the same key:",
         "  " + unknown.get().request().key().orElseThrow());
   }
 
@@ -186,7 +186,7 @@ final class OrderActions {
     return Command.ofOrder(
         "print",
         "N [bag]",
-        "print an order again, for the kitchen or for the bag",
+        "reprint an order's kitchen ticket or bag ticket",
         arguments -> {
           Order order = fetch(first(arguments));
           boolean isForBag = rest(arguments).equals("bag");

@@ -43,7 +43,7 @@ public abstract class OrderConsole {
     this.screen = screen;
     this.moves = new OrderActions(api, board, screen);
     commands.add(Command.of("list", "", "list the orders", a -> board.lines(screen)));
-    commands.add(Command.ofOrder("show", "N", "show all of an order", moves::show));
+    commands.add(Command.ofOrder("show", "N", "show an order in full", moves::show));
   }
 
   /** The heading. */
@@ -88,10 +88,10 @@ public abstract class OrderConsole {
   }
 
   public final ExitCode run() {
-    commands.add(Command.of("again", "", "repeat an unanswered command", moves::again));
+    commands.add(Command.of("again", "", "retry a command that got no response", moves::again));
     open();
     screen.line(screen.bold(title()));
-    screen.paragraph("New orders appear by themselves. Type ? for help, q to quit. Tab completes.");
+    screen.paragraph("New orders appear automatically. Type ? for help, q to quit. Tab completes.");
     board.lines(screen).forEach(screen::line);
     Subscription stream = follow();
     try {
@@ -150,7 +150,7 @@ public abstract class OrderConsole {
       ProblemText.lines(screen, failure).forEach(screen::line);
       moves.unknownOutcome().forEach(screen::line);
       if (wasUnknown && !moves.isUnknown()) {
-        screen.paragraph("This also settles the unanswered command. You need not repeat it.");
+        screen.paragraph("You no longer need to retry the command that got no response.");
       }
     }
   }
@@ -163,7 +163,7 @@ public abstract class OrderConsole {
           .append(command.description())
           .append(".\n");
     }
-    return help.append("You can shorten commands. q quits.").toString();
+    return help.append("You can abbreviate commands. q quits.").toString();
   }
 
   private List<String> completions(String typed) {

@@ -59,7 +59,7 @@ final class OrderMessages implements AutoCloseable {
       }
     }
     if (hasFailed && !isFailing && !timer.isShutdown()) {
-      news.accept("The messages about orders could not be read. They appear when they can be.");
+      news.accept("Could not load the messages about orders. Retrying automatically.");
     }
     isFailing = hasFailed;
   }

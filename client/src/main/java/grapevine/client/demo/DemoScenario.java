@@ -138,7 +138,7 @@ public final class DemoScenario {
     own(ann); // gives her a guest identity
     orderId = postedAtOnce(basket);
     signUp(ann, null);
-    DemoFailed.unless(own(ann).equals(List.of(orderId)), "Her account lacks her order");
+    DemoFailed.unless(own(ann).equals(List.of(orderId)), "Her order is missing from her account");
     narrator.tells("Ann", "signs up; the order she placed as a guest now belongs to her account.");
   }
 
@@ -161,7 +161,7 @@ public final class DemoScenario {
     DemoFailed.unless(own(ann).equals(List.of(id)), "Ann does not have exactly one order");
     narrator.tells(
         "Ann",
-        "is impatient: her device sends the order %d times at once, to both front ends, with one key. One order is placed (%d ms), and it is on %d disks before she gets an answer."
+        "is impatient: her device sends the order %d times simultaneously, to both front ends, with one key. One order is placed (%d ms), and it is on %d disks before she gets an answer."
             .formatted(POSTS, millisSince(start), placed.durability()));
     return id;
   }
@@ -198,7 +198,7 @@ public final class DemoScenario {
     long start = System.nanoTime();
     Order seen = ann.send(Requests.order(orderId)).as(Order.class);
     DemoFailed.unless(seen.status().equals("PREPARING"), "Ann sees " + seen.status());
-    narrator.tells("Ann", "looks again: her order is still there (" + millisSince(start) + " ms).");
+    narrator.tells("Ann", "checks again: her order is still there (" + millisSince(start) + " ms).");
     start = System.nanoTime();
     move(bella, "ready");
     narrator.tells(
@@ -274,7 +274,7 @@ public final class DemoScenario {
     List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
     DemoFailed.unless(
         unread.contains("You forgot your voucher"), "The message did not wait: " + unread);
-    narrator.tells("Ann", "logs in on her phone, at the other front end: the message has waited.");
+    narrator.tells("Ann", "logs in on her phone, at the other front end: the message is waiting for her.");
     List<String> board = awaitTexts(phone, Request.get("/v1/notices"), 1);
     DemoFailed.unless(board.contains("Closed on Monday"), "The board has " + board);
     narrator.tells("Ann", "reads the notice board: Closed on Monday");
@@ -285,7 +285,7 @@ public final class DemoScenario {
     Order order = ann.send(Requests.order(orderId)).as(Order.class);
     DemoFailed.unless(order.status().equals("COMPLETED"), "Ann sees " + order);
     DemoFailed.unless(own(ann).equals(List.of(orderId)), "Ann does not have exactly one order");
-    narrator.tells("cluster", "One order, one courier, nothing lost, nothing twice.");
+    narrator.tells("cluster", "One order, one courier, nothing lost, nothing duplicated.");
   }
 
   private void move(Person person, String word) {

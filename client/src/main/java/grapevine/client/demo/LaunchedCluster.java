@@ -72,12 +72,12 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
         return;
       }
     }
-    throw new DemoFailed(replicaManager + " does not run");
+    throw new DemoFailed(replicaManager + " is not running");
   }
 
   private static void end(long pid) {
     ProcessHandle process =
-        ProcessHandle.of(pid).orElseThrow(() -> new DemoFailed("Process " + pid + " does not run"));
+        ProcessHandle.of(pid).orElseThrow(() -> new DemoFailed("Process " + pid + " is not running"));
     process.destroyForcibly();
     try {
       process.onExit().get(END_SECONDS_MAX, TimeUnit.SECONDS);

@@ -40,7 +40,7 @@ record Conversation(Connection api, Prompt prompt, Screen screen, OrderDraft dra
   private void printUnknownOutcome() {
     screen.paragraph("We do not know whether your order was placed.");
     screen.paragraph("Check your orders with: grapevine orders");
-    screen.paragraph("To repeat it without ordering twice, use grapevine place with this --key:");
+    screen.paragraph("To retry without ordering twice, use grapevine place with this --key:");
     screen.line("  " + draft.idempotencyKey());
   }
 

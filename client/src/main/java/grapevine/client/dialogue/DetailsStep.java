@@ -40,7 +40,7 @@ record DetailsStep(Conversation conversation) {
               "House and street", true, TEXT_CHARS_MAX, () -> draft.line1, v -> draft.line1 = v));
       fields.add(
           new Field(
-              "More of the address",
+              "Address line 2",
               false,
               TEXT_CHARS_MAX,
               () -> draft.line2,

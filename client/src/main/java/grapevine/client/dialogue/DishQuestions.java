@@ -100,7 +100,7 @@ record DishQuestions(Conversation conversation, Dish item) {
         indexes.get().forEach(i -> chosen.add(option.choices().get(i)));
         return Optional.empty();
       }
-      screen.paragraph("That does not fit: " + MenuText.howMany(option) + " of the options above.");
+      screen.paragraph("Invalid selection: " + MenuText.howMany(option) + " of the options above.");
     }
   }
 

@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 record FollowStep(Conversation conversation) {
   private static final String HELP =
-      "Press Enter to go on: you can order something else, and this order stays. What happens to it"
-          + " appears here by itself. To cancel it, use grapevine cancel.";
+      "Status changes appear here automatically. Press Enter to stop following the" + " order; this does not cancel it, and you can order something else. To cancel" + " the order, use grapevine cancel.";
 
   private static final int EVENTS_AHEAD_MAX = 100;
   private static final Duration LOOK = Duration.ofMillis(100);

@@ -18,7 +18,7 @@ record PayStep(Conversation conversation) {
   Step run(Order placed) {
     PaymentWait wait = new PaymentWait(conversation.api(), conversation.screen()::line);
     conversation.say(
-        "The restaurant sees your order when it is paid. Press Enter to pay at the door instead.");
+        "The restaurant receives your order once you have paid. Press Enter to pay at the door instead.");
     Order order = wait.await(placed, this::isTyped);
     while (order.isAwaitingPayment()) {
       List<String> words = new ArrayList<>(PayWord.of(conversation.draft().quote.paymentMethods()));
@@ -27,7 +27,7 @@ record PayStep(Conversation conversation) {
           conversation.ask(
               Question.ofWords(
                   String.join(" or ", words) + " to pay at the door, Enter to wait",
-                  "If you pay at the door, any money that is held online is released.",
+                  "If you pay at the door, any hold on your card is released.",
                   words));
       if (reply.kind() == Reply.Kind.QUIT) {
         return unpaid(order);
@@ -48,7 +48,7 @@ record PayStep(Conversation conversation) {
   private Order atDoor(Order order, String typed) {
     Optional<PaymentMethod> method = PayWord.parse(typed).filter(it -> it != PaymentMethod.ONLINE);
     if (method.isEmpty()) {
-      conversation.say("That is no way to pay at the door.");
+      conversation.say("That payment method is not available at the door.");
       return order;
     }
     try {
@@ -73,7 +73,7 @@ record PayStep(Conversation conversation) {
 
   private Step unpaid(Order order) {
     conversation.say(
-        "It is not paid yet, and will end by itself. To pay: grapevine pay " + order.id());
+        "The order is not paid yet, and will expire unless you pay. To pay: grapevine pay " + order.id());
     conversation.draft().exitCode = ExitCode.FAILED;
     return Step.LEAVE;
   }

@@ -60,8 +60,8 @@ record PlaceStep(Conversation conversation) {
       Reply reply =
           conversation.ask(
               Question.ofWords(
-                  "How do you pay? (" + choices + ")",
-                  "Cash and card are paid at the door. Online, you get a link. Enter means: at the door.",
+                  "How would you like to pay? (" + choices + ")",
+                  "Cash and card are paid at the door. For online payment you get a link. Press Enter to pay at the door.",
                   words));
       if (!reply.isText()) {
         return Optional.of(reply);
@@ -72,7 +72,7 @@ record PlaceStep(Conversation conversation) {
         draft.paymentMethod = method.orElse(null);
         return Optional.empty();
       }
-      conversation.say("This restaurant takes: " + choices + ".");
+      conversation.say("This restaurant accepts: " + choices + ".");
     }
   }
 

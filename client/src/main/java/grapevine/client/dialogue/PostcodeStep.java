@@ -13,7 +13,7 @@ import java.util.List;
 record PostcodeStep(Conversation conversation) {
   private static final int PREFIX_CHARS_MAX = 8;
   private static final String HELP =
-      "Type the full postcode of where you want to eat, such as DH1 3LE.";
+      "Type your full postcode, such as DH1 3LE.";
 
   Step run() {
     while (true) {

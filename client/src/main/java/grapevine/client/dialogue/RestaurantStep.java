@@ -45,7 +45,7 @@ record RestaurantStep(Conversation conversation) {
         .forEach(conversation.screen()::line);
     draft.attributions.forEach(conversation.screen()::paragraph);
     if (draft.restaurants.stream().anyMatch(item -> item.degraded())) {
-      conversation.say("Some of this may be out of date.");
+      conversation.say("This list may be out of date.");
     }
   }
 

@@ -21,8 +21,8 @@ record ReviewStep(Conversation conversation) {
       This is your bill. Press Enter to continue.
       s switches between delivery and collection, b goes back to the basket.
       at tomorrow 18:30 sets the time when you want it, and at now means as soon as possible.
-      voucher CODE uses a voucher, and voucher - uses none. tip 1.50 adds a tip.
-      pay cash, pay card or pay online says how you pay, and pay - leaves it open.\
+      voucher CODE applies a voucher, and voucher - removes it. tip 1.50 adds a tip.
+      pay cash, pay card or pay online sets the payment method, and pay - clears it.\
       """;
 
   Step run() {
@@ -98,7 +98,7 @@ record ReviewStep(Conversation conversation) {
     QuoteText.arrival(draft.quote).ifPresent(screen::line);
     QuoteText.issues(screen, draft.quote).forEach(screen::line);
     if (!draft.quote.orderable()) {
-      screen.line(screen.bad("This cannot be ordered as it is."));
+      screen.line(screen.bad("This basket cannot be ordered as it is."));
     }
   }
 }

@@ -66,7 +66,7 @@ public final class Codec {
   }
 
   private static GrapevineException unreadable(String detail) {
-    return new GrapevineException(0, "NOT_AN_ANSWER", "The answer is not readable", detail);
+    return new GrapevineException(0, "NOT_AN_ANSWER", "The response could not be read", detail);
   }
 
   /** A record as JSON, without its components that are null. */

@@ -30,7 +30,7 @@ public record Reorder(JsonNode request, List<Missing> missing) {
           .readValue(request);
     } catch (IOException e) {
       throw new GrapevineException(
-          0, "NOT_AN_ANSWER", "The basket in the answer is not readable", "");
+          0, "NOT_AN_ANSWER", "The basket in the response could not be read", "");
     }
   }
 }

@@ -27,7 +27,7 @@ public record Area(String postcode, int withinMetres, String districts) {
     } catch (GrapevineException e) {
       throw e.detail().startsWith(UNKNOWN_PARAMETER)
           ? e.withDetail(
-              "This server is of an earlier release, which has no areas. Leave out "
+              "This server runs an earlier release, which cannot filter by area. Leave out "
                   + option()
                   + ".")
           : e;

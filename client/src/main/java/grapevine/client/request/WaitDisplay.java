@@ -118,7 +118,7 @@ public final class WaitDisplay {
   private synchronized void show() {
     if (isWaiting && !isInterrupted) {
       long seconds = (FIRST_MILLIS + turn * TURN_MILLIS) / 1_000;
-      err.print(CLEAR + TURNS[turn % TURNS.length] + " waiting for an answer, " + seconds + " s");
+      err.print(CLEAR + TURNS[turn % TURNS.length] + " waiting for a response, " + seconds + " s");
       err.flush();
       turn++;
     }
@@ -147,8 +147,8 @@ public final class WaitDisplay {
     turn = 0;
     if (write != null) {
       err.println();
-      err.println("Interrupted. We do not know whether this was done. To make sure,");
-      err.println("repeat it with the same key; it will not be done twice:");
+      err.println("Interrupted. We do not know whether the request succeeded. To make sure,");
+      err.println("retry with the same key; it will not be applied twice:");
       err.println(command(write) + " --key " + write.key().orElseThrow());
     } else {
       err.println("Interrupted. The last request changed nothing.");

@@ -21,10 +21,10 @@ public final class AffectedOrdersText {
     lines.add("");
     String heading =
         orders.size() == 1
-            ? "This order would no longer be taken, but its customer still expects it:"
+            ? "The new setting would not allow this order, but its customer still expects it:"
             : "These "
                 + orders.size()
-                + " orders would no longer be taken, but their customers still expect them:";
+                + " orders are not allowed by the new setting, but their customers still expect them:";
     screen.wrap(heading).forEach(line -> lines.add(screen.bad(line)));
     for (Order order : orders) {
       String wanted = order.wantedAt();
@@ -32,12 +32,12 @@ public final class AffectedOrdersText {
           "  %s  %-16s  %s"
               .formatted(
                   order.number(),
-                  wanted.isEmpty() ? "for now" : LondonTime.dated(wanted),
+                  wanted.isEmpty() ? "ASAP" : LondonTime.dated(wanted),
                   order.id()));
     }
-    lines.add("To keep one:                    grapevine accept ORDER");
-    lines.add("To turn it down:                grapevine reject ORDER --reason TEXT");
-    lines.add("If you have accepted it before: grapevine cancel ORDER --reason TEXT");
+    lines.add("To keep an order:        grapevine accept ORDER");
+    lines.add("To reject it:            grapevine reject ORDER --reason TEXT");
+    lines.add("If you have accepted it: grapevine cancel ORDER --reason TEXT");
     return lines;
   }
 }

@@ -112,7 +112,7 @@ public final class ClusterText {
     List<String> lines = new ArrayList<>();
     lines.add(
         page.majority()
-            ? screen.good("A majority is there" + ledBy(page) + ": members can be changed")
+            ? screen.good("A majority is available" + ledBy(page) + ": members can be changed")
             : screen.bad("No majority: members cannot be changed, but orders are still taken"));
     lines.add("");
     Table table =

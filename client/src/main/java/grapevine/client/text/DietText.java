@@ -45,7 +45,7 @@ final class DietText {
     for (Dish.Option option : dish.options()) {
       for (Dish.Choice choice : option.choices()) {
         if (statesAny && (choice.diet() == null || choice.allergens() == null)) {
-          return "This is for the dish alone; the basket says what holds with your choices.";
+          return "This covers the dish only; the basket shows diets and allergens with your choices.";
         }
       }
     }

@@ -10,9 +10,8 @@ public final class ErasureText {
   /** For the question before it. */
   public static List<String> warning(String whose) {
     return List.of(
-        "This erases " + whose + ". Nobody can undo it. Open orders finish first.",
-        "It removes names, addresses, phone numbers, notes and messages. Dishes, amounts and VAT"
-            + " stay. It cannot reach backups, printed tickets, or what others have received.");
+        "This erases " + whose + ". This cannot be undone. Open orders finish first.",
+        "The erasure removes names, addresses, phone numbers, notes and messages." + " Dishes, amounts and VAT are kept. Backups, printed tickets and copies that" + " others have received are not affected.");
   }
 
   public static String progress(Erasure erasure) {
@@ -27,10 +26,10 @@ public final class ErasureText {
     }
     String doing =
         switch (erasure.stage()) {
-          case "ASKED" -> "It is about to begin.";
-          case "GATHERING" -> "The servers find the data.";
+          case "ASKED" -> "The erasure is about to begin.";
+          case "GATHERING" -> "The servers are locating the data.";
           case "ERASING" -> "The data is being erased.";
-          case "PURGING" -> "The servers clear their files.";
+          case "PURGING" -> "The servers are purging the data from their files.";
           default -> erasure.stage() + ".";
         };
     return erasure.missing().isEmpty()

@@ -53,7 +53,7 @@ public record ExerciseResult(boolean isSolved, String text) {
       }
     }
     return new ExerciseResult(
-        false, "Of any two replica managers, one has all records of the other.");
+        false, "No two replica managers have diverged: in each pair, one has all records of the other.");
   }
 
   /** 4: causal updates succeed without a majority. */
@@ -79,7 +79,7 @@ public record ExerciseResult(boolean isSolved, String text) {
       }
     }
     return new ExerciseResult(
-        false, "No replica manager is silent and lacks records of another one.");
+        false, "No replica manager is both unreachable and missing records from another one.");
   }
 
   /** Which records of the other one a replica manager lacks; empty if it lacks none. */

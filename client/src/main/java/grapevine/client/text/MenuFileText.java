@@ -18,31 +18,30 @@ public final class MenuFileText {
   private static final Map<String, String> REFUSALS =
       Map.of(
           "PRICES_AMBIGUOUS",
-          "The file does not say if its prices are pounds or pence. Add --prices pounds or"
-              + " --prices pence.",
+          "The file does not say whether its prices are pounds or pence. Add --prices" + " pounds or --prices pence.",
           "NO_PRICE_COLUMN",
-          "No column with prices was found. Give it the name Price, or choose it, like --column price=C.",
+          "No column with prices was found. Name the column Price, or select it, as in --column price=C.",
           "NOT_A_MENU",
-          "No dishes were found in the file. Give a table with the columns Name and Price, or choose them, like --column name=A.",
+          "No dishes were found in the file. Use a table with the columns Name and Price, or select the columns, as in --column name=A.",
           "OTHER_CURRENCY",
-          "The prices are not in pounds, and nothing is converted. Write them in pounds, with £.",
+          "The prices are not in pounds, and Grapevine does not convert currencies. Write them in pounds, with £.",
           "NO_SUCH_SHEET",
           "The file has no such sheet. --dry-run lists its sheets.",
           "NO_SUCH_COLUMN",
-          "The file lacks a column that was chosen, or one was chosen twice. --dry-run lists its columns.",
+          "A selected column is not in the file, or was selected twice. --dry-run lists its columns.",
           "ENCODING_UNKNOWN",
           "Some letters in the file cannot be read. Save it again as UTF-8, or as an Excel file.",
           "TOO_LARGE",
-          "The file is too large: 2 MiB are allowed.",
+          "The file is too large: the limit is 2 MiB.",
           "TOO_MANY_DISHES",
-          "The file has too many dishes: 1,000 are allowed.");
+          "The file has too many dishes: the limit is 1,000.");
 
   private static final Map<String, String> REASONS =
       Map.of(
           "NOT_A_DISH", "this is not a dish",
           "NAME_MISSING", "the name is missing",
           "PRICE_MISSING", "the price is missing",
-          "PRICE_UNCLEAR", "it is not clear what it costs");
+          "PRICE_UNCLEAR", "the price is unclear");
 
   /** The answer to a dry run or an import. Each has only some of the fields. */
   private record MenuFile(
@@ -102,7 +101,7 @@ public final class MenuFileText {
     MenuFile file = answer.as(MenuFile.class);
     String refused = file.refused();
     if (!refused.isEmpty()) {
-      String why = REFUSALS.getOrDefault(refused, "The file cannot be understood.");
+      String why = REFUSALS.getOrDefault(refused, "The file cannot be read as a menu.");
       List<String> lines =
           new ArrayList<>(
               screen.wrap(why + " (" + refused + ")").stream().map(screen::bad).toList());
@@ -183,7 +182,7 @@ public final class MenuFileText {
       return;
     }
     lines.add("");
-    lines.add(screen.bold("Left out:"));
+    lines.add(screen.bold("Skipped:"));
     for (LeftOut left : answer.left()) {
       String row = left.row() != null ? "Row " + left.row() + ", " : "";
       String name = left.name().isEmpty() ? "no name" : left.name();
@@ -203,7 +202,7 @@ public final class MenuFileText {
     }
     if (!reading.form().isEmpty() || !reading.sheet().isEmpty()) {
       String sheet = reading.sheet().isEmpty() ? "" : " the sheet " + reading.sheet();
-      String form = reading.form().isEmpty() ? "" : " in the form of " + reading.form();
+      String form = reading.form().isEmpty() ? "" : " in the format of " + reading.form();
       lines.add("");
       lines.addAll(screen.wrap("Read" + sheet + form + "."));
     }
@@ -231,7 +230,7 @@ public final class MenuFileText {
     Table table =
         new Table(
             Column.flexible("Column"),
-            Column.flexible("Taken for"),
+            Column.flexible("Used as"),
             Column.flexible("Example").optional());
     List<FileColumn> shown = reading.columns().stream().filter(isShown).toList();
     for (FileColumn column : shown) {
@@ -245,7 +244,7 @@ public final class MenuFileText {
       lines.addAll(table.lines(screen));
     }
     if (shown.stream().anyMatch(FileColumn::guessed)) {
-      lines.addAll(screen.wrap("Check the guesses. Correct one like this: --column name=B"));
+      lines.addAll(screen.wrap("Check the guessed columns. To correct one: --column name=B"));
     }
   }
 

@@ -41,8 +41,8 @@ public final class OrderText {
     }
     String name = order.courierName().isEmpty() ? "A courier" : order.courierName();
     return order.status().equals("OUT_FOR_DELIVERY")
-        ? name + " left with it at " + LondonTime.clock(order.lastEvent().at()) + "."
-        : name + " comes for it.";
+        ? name + " picked it up at " + LondonTime.clock(order.lastEvent().at()) + "."
+        : name + " is coming to pick it up.";
   }
 
   /** The name of a line's dish. It has a heading if the menu has another dish of that name. */
@@ -136,7 +136,7 @@ public final class OrderText {
       lines.add("Ordered by telephone");
     }
     if (order.mentionsAllergy()) {
-      lines.add("ALLERGY! Read the note.");
+      lines.add("Possible ALLERGY: read the note.");
     }
     // A courier gets the note for the door in both fields.
     if (!order.note().equals(order.doorNote())) {

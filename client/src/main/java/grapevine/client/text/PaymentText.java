@@ -24,7 +24,7 @@ public final class PaymentText {
   /** PAID, or what to collect. Empty if nothing is due, or the front end does not say. */
   public static String due(Order order, String poundSign) {
     if (order.unpaidPence() > 0) {
-      return "NOT PAID: " + Screen.money(order.unpaidPence(), poundSign) + " is missing";
+      return "NOT PAID: " + Screen.money(order.unpaidPence(), poundSign) + " outstanding";
     }
     if (order.paid()) {
       return "PAID";
@@ -52,7 +52,7 @@ public final class PaymentText {
     }
     if (order.payment() != null) {
       if (order.payment().online().equals("RELEASED")) {
-        lines.add("The money that was held online is released.");
+        lines.add("The hold on the card has been released.");
       }
       if (order.payment().takenPence() > 0 && !order.payment().refunds().isEmpty()) {
         lines.add("Paid online: " + screen.money(order.payment().takenPence()));
@@ -65,10 +65,10 @@ public final class PaymentText {
   private static String refund(Screen screen, Order.Refund refund) {
     String state =
         switch (refund.state()) {
-          case "DONE" -> "paid back";
-          case "BY_HAND" -> "given back by the restaurant itself";
+          case "DONE" -> "refunded";
+          case "BY_HAND" -> "refunded directly by the restaurant";
           case "FAILED" -> "FAILED, so the restaurant owes it";
-          case "STOPPED" -> "not made";
+          case "STOPPED" -> "stopped, not refunded";
           default -> "on its way";
         };
     return "Refund of " + screen.money(refund.pence()) + ": " + state;
@@ -80,12 +80,12 @@ public final class PaymentText {
     lines.addAll(
         screen.wrap(
             ways.methods().isEmpty()
-                ? "No way of payment is stated. Customers pay at the door."
+                ? "No payment methods are set. Customers pay at the door."
                 : "Customers pay "
                     + String.join(" or ", ways.methods().stream().map(PaymentText::way).toList())
                     + "."));
     if (!ways.onlinePossible()) {
-      lines.addAll(screen.wrap("Paying online is not possible now. " + ways.whyNotOnline()));
+      lines.addAll(screen.wrap("Online payment is currently unavailable. " + ways.whyNotOnline()));
     }
     return lines;
   }

@@ -28,7 +28,7 @@ public final class PostcodeText {
     lines.add(
         "%s%.4f, %.4f (%s)".formatted(around, place.latitude(), place.longitude(), place.source()));
     if (place.retired()) {
-      lines.add(screen.bad("This postcode is not in use any more. Please check it."));
+      lines.add(screen.bad("This postcode is no longer in use. Please check it."));
     }
     if (place.degraded()) {
       lines.add("The latest data could not be fetched, so this may be out of date.");

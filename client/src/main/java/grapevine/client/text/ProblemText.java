@@ -36,7 +36,7 @@ public final class ProblemText {
           Map.entry(
               "NO_REPLICA_AVAILABLE",
               "Nothing was changed. Grapevine is not available at the moment; try again soon."),
-          Map.entry("NOT_COVERED", "Your latest change is not here yet; try again in a moment."),
+          Map.entry("NOT_COVERED", "Your latest change has not reached this server yet; try again in a moment."),
           Map.entry("NAME_TAKEN", "Choose another name."),
           Map.entry("NAME_INVALID", "Use 2 to 60 letters, digits, spaces and ' - _ . & ( ) ! , +"),
           Map.entry("CLAIM_LOST", "Another courier was faster. Choose another delivery."),
@@ -58,15 +58,15 @@ public final class ProblemText {
               "See who you are with: grapevine whoami; log in with: grapevine login NAME"),
           Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
           Map.entry("SESSION_EXPIRED", "Log in again with: grapevine login NAME"),
-          Map.entry("CREDENTIALS_WRONG", "Check name and password, also for capital letters."),
-          Map.entry("TOO_MANY_ATTEMPTS", "Wait a quarter of an hour, then log in again."),
+          Map.entry("CREDENTIALS_WRONG", "Check the name and the password, including capital letters."),
+          Map.entry("TOO_MANY_ATTEMPTS", "Wait 15 minutes, then log in again."),
           Map.entry("ACCOUNT_UNKNOWN", "Check the name. Operators can use: grapevine account list"),
           Map.entry(
               "UNREACHABLE",
-              "Check that Grapevine runs (./launch.sh --status), or give another --front-end."),
+              "Check that Grapevine is running (./launch.sh --status), or give another --front-end."),
           Map.entry(
               ReplicaAdmin.UNREACHABLE,
-              "Check that it runs, or give another replica manager with --url."),
+              "Check that the replica manager is running, or give a different one with --url."),
           Map.entry("NOT_AN_ANSWER", "Check the address in --front-end."));
 
   /**
@@ -108,7 +108,7 @@ public final class ProblemText {
       lines.addAll(QuoteText.lines(screen, details.quote()));
     }
     if (problem.code().equals("OUTCOME_UNKNOWN")) {
-      lines.addAll(screen.wrap("Repeat it with the same key. It will not be done twice:"));
+      lines.addAll(screen.wrap("Retry with the same key. The request will not be applied twice:"));
       lines.add("  --key " + problem.key().orElse(null));
     } else if (ADVICE.containsKey(problem.code()) && details.suggestion().isEmpty()) {
       lines.addAll(screen.wrap(ADVICE.get(problem.code())));

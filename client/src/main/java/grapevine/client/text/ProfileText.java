@@ -41,7 +41,7 @@ public final class ProfileText {
 
   private static String position(Profile profile) {
     return profile.latitude() == null
-        ? "not known, so fees by distance have no effect"
+        ? "unknown, so distance-based fees do not apply"
         : "%.4f, %.4f".formatted(profile.latitude(), profile.longitude());
   }
 

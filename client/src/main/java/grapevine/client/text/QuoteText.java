@@ -45,8 +45,8 @@ public final class QuoteText {
     lines.addAll(issues(screen, quote));
     lines.add(
         quote.orderable()
-            ? screen.good("This can be ordered.")
-            : screen.bad("This cannot be ordered as it is."));
+            ? screen.good("This basket can be ordered.")
+            : screen.bad("This basket cannot be ordered as it is."));
     return lines;
   }
 

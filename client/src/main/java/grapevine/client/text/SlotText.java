@@ -29,8 +29,8 @@ public final class SlotText {
     Integer limit = answer.as(Limit.class).perQuarter;
     return screen.wrap(
         limit == null
-            ? "There is no limit for the orders at a time."
-            : "Orders for each quarter of an hour: at most " + limit + ".");
+            ? "There is no limit on orders per time slot."
+            : "Orders per 15-minute slot: at most " + limit + ".");
   }
 
   /** As in "tomorrow 18:30, 18:45, 19:15": the day is named once. */

@@ -100,12 +100,12 @@ public final class TakingsText {
     for (ByWay part : paid.ways()) {
       String way =
           part.way().equals("AT_DOOR")
-              ? "at the door, not stated how"
+              ? "at the door, method unknown"
               : PaymentText.way(part.way());
       lines.add(screen.bill(part.orders() + " " + way, screen.money(part.totalPence())));
     }
     QuoteText.addAmount(lines, screen, "Refunded to cards", -paid.toCardsPence());
-    QuoteText.addAmount(lines, screen, "Given back by hand", -paid.byHandPence());
+    QuoteText.addAmount(lines, screen, "Refunded by hand", -paid.byHandPence());
     lines.add(screen.bill("Left", screen.money(paid.leftPence())));
     long more = paid.leftPence() - totalPence;
     if (more != 0) {
@@ -113,9 +113,9 @@ public final class TakingsText {
           "That is %s %s than the completed orders."
               .formatted(screen.money(Math.abs(more)), more > 0 ? "more" : "less"));
     }
-    QuoteText.addAmount(lines, screen, "Refunds under way", paid.underWayPence());
+    QuoteText.addAmount(lines, screen, "Refunds in progress", paid.underWayPence());
     QuoteText.addAmount(lines, screen, "Owed, because refunds failed", paid.owedPence());
-    QuoteText.addAmount(lines, screen, "To give back after corrections", paid.overpaidPence());
+    QuoteText.addAmount(lines, screen, "To refund after corrections", paid.overpaidPence());
     QuoteText.addAmount(lines, screen, "Handed over without payment", paid.unpaidPence());
     return lines;
   }

@@ -62,7 +62,7 @@ public interface PrinterPort {
     private static final long serialVersionUID = 1L;
 
     ConnectionReset(IOException cause) {
-      super("it broke off the connection", cause);
+      super("it closed the connection", cause);
     }
   }
 
@@ -83,7 +83,7 @@ public interface PrinterPort {
         socket.getOutputStream().write(ticket);
         awaitEnd(socket);
       } catch (UnknownHostException e) {
-        throw new IOException("no machine has this name", e);
+        throw new IOException("unknown host name", e);
       }
     }
 

@@ -48,7 +48,7 @@ public final class Ticket {
     }
     if (before != null) {
       String again = isSame(order, before) ? "AGAIN" : "CHANGED";
-      paper.line(Size.LARGE, true, before.isCalledOff() ? "COOK AFTER ALL" : again);
+      paper.line(Size.LARGE, true, before.isCalledOff() ? "NOT CANCELLED" : again);
       if (order.hasLostPaymentSince(before)) {
         paper.line(Size.LARGE, true, "NO LONGER PAID");
       }
@@ -124,7 +124,7 @@ public final class Ticket {
       paper.line(
           Size.NORMAL,
           true,
-          "The printer lacks some letters. Read " + OrderText.number(order) + " on the screen.");
+          "Some characters could not be printed. Read " + OrderText.number(order) + " on the screen.");
     }
     return paper.cut();
   }

@@ -70,13 +70,13 @@ public final class TicketPrinter implements AutoCloseable {
   public synchronized void print(String name, byte[] ticket) {
     if (waiting.size() >= WAITING_MAX) {
       news.accept(
-          "%s was not printed: %d tickets wait already. Check the printer, then type print %s."
+          "%s was not printed: %d tickets are already queued. Check the printer, then type print %s."
               .formatted(name, WAITING_MAX, name));
       return;
     }
     waiting.add(new Job(name, ticket));
     if (isAway) {
-      news.accept(name + " is NOT PRINTED yet: it waits for " + port.name() + ".");
+      news.accept(name + " is NOT PRINTED yet: it is queued for " + port.name() + ".");
     }
     notifyAll();
   }
@@ -102,7 +102,7 @@ public final class TicketPrinter implements AutoCloseable {
   private void send(Job job) throws InterruptedException {
     // A printer without paper can hold up a write for hours.
     CompletableFuture.delayedExecutor(stuck.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(() -> failed(job, "it takes nothing"));
+        .execute(() -> failed(job, "it is not accepting data"));
     try {
       port.send(job.ticket);
       sent();
@@ -120,7 +120,7 @@ public final class TicketPrinter implements AutoCloseable {
     waiting.poll();
     if (isAway) {
       isAway = false;
-      news.accept("Printing again. The tickets that waited come out now.");
+      news.accept("Printing again. The queued tickets are coming out now.");
     }
     notifyAll();
   }
@@ -130,7 +130,7 @@ public final class TicketPrinter implements AutoCloseable {
     waiting.poll();
     isAway = false;
     news.accept(
-        "%s may not be printed: %s broke off %d times. Look there, and if it is missing, type print %s."
+        "%s may not have been printed: %s disconnected %d times. If the ticket is missing, type print %s."
             .formatted(job.name, port.name(), DOUBTS_MAX, job.name));
     notifyAll();
   }
@@ -139,7 +139,7 @@ public final class TicketPrinter implements AutoCloseable {
     if (!isAway && job.equals(waiting.peek())) {
       isAway = true;
       news.accept(
-          "NOT PRINTED yet: %s. Check %s (%s). Tickets wait, and come out when it is back."
+          "NOT PRINTED yet: %s. Check %s (%s). Tickets are queued until the printer is back."
               .formatted(names(), port.name(), why));
       notifyAll();
     }

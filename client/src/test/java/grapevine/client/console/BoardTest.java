@@ -46,7 +46,7 @@ class BoardTest {
     board.update(SCREEN, "offered", page(false, 2, 1));
     board.update(SCREEN, "yours", page(false));
     assertThat(board.update(SCREEN, "offered", page(false, 2)))
-        .containsExactly("1 is no longer here: Saffron House");
+        .containsExactly("1 is no longer available: Saffron House");
     assertThat(board.order("1").orElseThrow().id()).isEqualTo("o-1");
     assertThat(board.numbers()).containsExactly("2");
     assertThat(board.update(SCREEN, "yours", page(false, 1)))
@@ -70,7 +70,7 @@ class BoardTest {
       assertThat(news).singleElement().asString().startsWith("1 is yours: ");
       assertThat(desk.numbers()).containsExactly("1");
       assertThat(desk.update(SCREEN, "yours", page(false)))
-          .containsExactly("1 is no longer here: Saffron House");
+          .containsExactly("1 is no longer available: Saffron House");
     }
   }
 
@@ -80,11 +80,11 @@ class BoardTest {
     board.claiming("o-1");
     board.notClaimed("o-1");
     assertThat(board.update(SCREEN, "offered", page(false)))
-        .containsExactly("1 is no longer here: Saffron House");
+        .containsExactly("1 is no longer available: Saffron House");
     assertThat(board.update(SCREEN, "offered", page(false, 1)))
         .singleElement()
         .asString()
-        .startsWith("1 is here again: ");
+        .startsWith("1 is back on the list: ");
   }
 
   @Test
@@ -100,7 +100,7 @@ class BoardTest {
         .singleElement()
         .asString()
         .endsWith(
-            "1 x Bigos (Large, Rye bread, no mustard). ALLERGY! Read the note. Note: No sesame");
+            "1 x Bigos (Large, Rye bread, no mustard). Possible ALLERGY: read the note. Note: No sesame");
   }
 
   @Test
@@ -115,13 +115,13 @@ class BoardTest {
     assertThat(String.join(" ", board.lines(SCREEN))).contains("There are older orders");
     // The page has room for it, so an order that is missing there is gone.
     assertThat(board.update(SCREEN, "orders", page(true, 4, 2)))
-        .anyMatch(news -> news.startsWith("3 is no longer here"))
+        .anyMatch(news -> news.startsWith("3 is no longer available"))
         .noneMatch(news -> news.startsWith("1 "));
     assertThat(board.update(SCREEN, "orders", page(false, 4, 2, 1)))
         .as("it comes back without a message")
         .isEmpty();
     assertThat(board.update(SCREEN, "orders", page(false, 4, 2)))
-        .containsExactly("1 is no longer here: Saffron House");
+        .containsExactly("1 is no longer available: Saffron House");
   }
 
   @Test

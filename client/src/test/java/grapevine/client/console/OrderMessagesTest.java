@@ -24,7 +24,7 @@ class OrderMessagesTest {
     try (OrderMessages messages = new OrderMessages(board, id -> page(), news::add)) {
       messages.look();
       messages.look();
-      assertThat(news).singleElement().asString().contains("could not be read");
+      assertThat(news).singleElement().asString().contains("Could not load the messages");
       news.clear();
       isAway = false;
       messages.look();

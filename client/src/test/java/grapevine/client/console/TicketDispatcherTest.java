@@ -107,8 +107,8 @@ class TicketDispatcherTest {
   void a_cancellation_that_a_merge_undoes_is_taken_back_on_paper() throws IOException {
     for (String back : List.of("PREPARING", "READY")) {
       assertThat(printed(page("ACCEPTED", 1), page("CANCELLED", 1), page(back, 1), page(back, 1)))
-          .containsSubsequence("CANCELLED", "COOK AFTER ALL", "1 x Pie")
-          .containsOnlyOnce("COOK AFTER ALL");
+          .containsSubsequence("CANCELLED", "NOT CANCELLED", "1 x Pie")
+          .containsOnlyOnce("NOT CANCELLED");
     }
   }
 }

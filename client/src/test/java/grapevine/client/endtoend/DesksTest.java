@@ -128,7 +128,7 @@ class DesksTest {
       assertThat(ticket(printer)).containsSubsequence("CANCELLED", number(order));
       assertThat(kitchen.awaitText("by the customer"))
           .contains("CANCELLED 1: " + number(order))
-          .doesNotContain("no longer here");
+          .doesNotContain("no longer available");
     }
   }
 
@@ -140,10 +140,10 @@ class DesksTest {
     try (PipedClient kitchen = run("Olga", "kitchen", basket.restaurantId())) {
       kitchen.awaitText("kitchen > ");
       move(courier, order, "claim");
-      kitchen.awaitText(number(order) + ". Cora comes for it.");
-      assertThat(kitchen.answerTo("list")).contains("Cora comes for it.");
+      kitchen.awaitText(number(order) + ". Cora is coming to pick it up.");
+      assertThat(kitchen.answerTo("list")).contains("Cora is coming to pick it up.");
       move(courier, order, "pick-up");
-      kitchen.awaitText("Cora left with it at ");
+      kitchen.awaitText("Cora picked it up at ");
       move(courier, order, "deliver");
       kitchen.awaitText(number(order) + ". Delivered.");
     }

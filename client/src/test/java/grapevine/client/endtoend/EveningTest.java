@@ -29,7 +29,7 @@ class EveningTest {
           .tell();
     }
     assertThat(told.toString(StandardCharsets.UTF_8))
-        .contains("One order", "rm2", "is killed", "has waited", "nothing lost, nothing twice")
+        .contains("One order", "rm2", "is killed", "is waiting for her", "nothing lost, nothing duplicated")
         .doesNotContain("(her device)");
   }
 

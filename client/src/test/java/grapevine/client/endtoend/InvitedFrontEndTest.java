@@ -41,7 +41,7 @@ class InvitedFrontEndTest {
       assertThat(client.runBare(accept)).as(client.err).isZero();
       assertThat(client.out).contains("fe3.key is the key of front end fe3");
       assertThat(client.runBare(accept)).isEqualTo(2);
-      assertThat(client.err).contains("exists already");
+      assertThat(client.err).contains("already exists");
 
       ClusterKey key = ClusterKey.read(own);
       assertThatThrownBy(() -> cluster.frontEndWith(key, "fe1"))

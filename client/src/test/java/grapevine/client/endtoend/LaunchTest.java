@@ -116,7 +116,7 @@ class LaunchTest {
         .as("a client goes on from a front end with HTTPS to one without")
         .contains("dh1-3le-burger");
     assertThat(launch(1, "--retire", "fe2")).contains("only front end", "--add-frontend");
-    assertThat(launch(1, "--detach")).contains("already runs at " + fe2 + ";");
+    assertThat(launch(1, "--detach")).contains("is already running at " + fe2 + ";");
   }
 
   @Test

@@ -90,7 +90,7 @@ class MembersTest {
         .until(
             () ->
                 run(cluster, at, "members") == 0
-                    && client.out.contains("A majority is there, led by rm"));
+                    && client.out.contains("A majority is available, led by rm"));
   }
 
   private static void awaitNames(Customer customer, String frontEnd, String... names) {

@@ -107,7 +107,7 @@ class PhotosTest {
               key.toString());
       assertThat(exitCode).as(client.err).isZero();
       assertThat(client.out).contains("photos: 1");
-      assertThat(client.err).contains("Photos that the backup lacks: 1");
+      assertThat(client.err).contains("Photos missing from the backup: 1");
     }
 
     ClusterRestore restored = ClusterRestore.prepare(backup, folder.resolve("prepared.db"));

@@ -73,7 +73,7 @@ class TerminalTest {
       terminal.press("Enter");
       answer(terminal, "Name >", "Ada King");
       answer(terminal, "House and street >", "1 North Road");
-      answer(terminal, "More of the address (Enter for none) >", "");
+      answer(terminal, "Address line 2 (Enter for none) >", "");
       answer(terminal, "Phone >", "0191 496 0000");
       answer(terminal, "Note (Enter for none) >", "");
       answer(terminal, "card) >", "cash");
@@ -91,7 +91,7 @@ class TerminalTest {
           .filteredOn(line -> !line.contains("> ")) // typed text may continue on the next line
           .allMatch(line -> line.stripTrailing().length() <= NARROW);
       terminal.enter("?");
-      terminal.awaitText("Press Enter to go on");
+      terminal.awaitText("Press Enter to stop following");
       terminal.press("Enter");
       answer(terminal, "Postcode >", "q");
       terminal.awaitText("Nothing else was ordered.");
@@ -162,7 +162,7 @@ class TerminalTest {
                 "--session",
                 session.toString()
               })) {
-        terminal.awaitText("waiting for an answer");
+        terminal.awaitText("waiting for a response");
         terminal.press("C-c");
         terminal.awaitText("--key key-9 ended with 130 sane");
       }
@@ -193,7 +193,7 @@ class TerminalTest {
         terminal.enter("claim 1");
         // A slow read shows the same line.
         await().until(() -> written.getCount() == 0);
-        terminal.awaitText("waiting for an answer");
+        terminal.awaitText("waiting for a response");
         terminal.press("C-c");
         terminal.awaitText("grapevine claim o-1 --key ");
         terminal.awaitText("ended with 130 sane");

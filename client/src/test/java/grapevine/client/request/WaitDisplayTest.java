@@ -25,7 +25,7 @@ class WaitDisplayTest {
 
     call(() -> time.advance(Duration.ofSeconds(1)));
     time.advance(Duration.ofSeconds(1));
-    assertThat(text()).isEqualTo(CLEAR + "| waiting for an answer, 1 s" + CLEAR);
+    assertThat(text()).isEqualTo(CLEAR + "| waiting for a response, 1 s" + CLEAR);
   }
 
   @Test

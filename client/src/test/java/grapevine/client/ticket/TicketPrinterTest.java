@@ -69,7 +69,7 @@ class TicketPrinterTest {
     assertThat(news)
         .last()
         .asString()
-        .startsWith("KD 472 may not be printed")
+        .startsWith("KD 472 may not have been printed")
         .endsWith("type print KD 472.");
   }
 
@@ -93,9 +93,9 @@ class TicketPrinterTest {
     assertThat(printed).containsExactly("KD 471", "KD 472");
     assertThat(news)
         .containsExactly(
-            "NOT PRINTED yet: KD 471. Check the printer (Connection refused). Tickets wait, and come out when it is back.",
-            "KD 472 is NOT PRINTED yet: it waits for the printer.",
-            "Printing again. The tickets that waited come out now.");
+            "NOT PRINTED yet: KD 471. Check the printer (Connection refused). Tickets are queued until the printer is back.",
+            "KD 472 is NOT PRINTED yet: it is queued for the printer.",
+            "Printing again. The queued tickets are coming out now.");
   }
 
   @Test
@@ -107,7 +107,7 @@ class TicketPrinterTest {
       print(printer, "KD 471", "KD 472");
       await(told, 1);
     }
-    assertThat(news).first().asString().contains("KD 471", "it takes nothing");
+    assertThat(news).first().asString().contains("KD 471", "it is not accepting data");
     assertThat(news).last().asString().startsWith("NOT PRINTED: KD 471, KD 472.");
     paper.release();
   }

@@ -218,7 +218,7 @@ class TicketTest {
                 text(
                     forKitchen(
                         tickets, order("Ada", "\u4e0d\u8981\u82b1\u751f", line(1, "Pie")), null))))
-        .contains("lacks some letters. Read KD 471 on the screen.");
+        .contains("could not be printed. Read KD 471 on the screen.");
     assertThat(
             String.join(
                 " ", text(forKitchen(tickets, order("Micha\u0142", "Hot?", line(1, "Pie")), null))))

@@ -8,9 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * What a customer wants from a restaurant. Immutable: each {@code with} method returns another
- * basket. To order it, get a {@linkplain Grapevine#quote quote}; that also tells what is wrong with
- * a basket.
+ * The dishes that a customer wants to order from a restaurant. Immutable: each {@code with} method returns a new basket. To order it, get a {@linkplain Grapevine#quote quote}, which also lists any problems with the basket.
  *
  * <pre>{@code
  * Basket.forDelivery("dh1-3le-burger", "DH1 3LE")

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import okhttp3.HttpUrl;
 
 /**
- * How to reach a cluster. Immutable: each {@code with} method returns other settings.
+ * The settings for connecting to a cluster. Immutable: each {@code with} method returns a new instance.
  *
  * <pre>{@code
  * Grapevine.connect(

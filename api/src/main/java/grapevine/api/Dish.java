@@ -40,7 +40,9 @@ public final class Dish extends Document {
     return list("options", Option::new);
   }
 
-  /** Something to select from {@link #min} to {@link #max} choices of, such as side dishes. */
+  /**
+ * A group of choices for a dish, such as side dishes. The customer selects between {@link #min} and {@link #max} of them.
+ */
   public static final class Option extends Document {
     private Option(JsonNode json) {
       super(json);

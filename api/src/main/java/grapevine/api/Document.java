@@ -9,9 +9,7 @@ import java.util.function.Function;
 import java.util.stream.StreamSupport;
 
 /**
- * A JSON object of the API, which nobody changes. Its classes can get more methods in later
- * releases. With Java's records that would not be possible: their constructors and patterns change
- * with every new field.
+ * The base class of the immutable JSON objects that the API returns. The subclasses are not records, so that later releases can add fields: a new field would change a record's constructor and patterns.
  */
 abstract class Document {
   private final JsonNode json;

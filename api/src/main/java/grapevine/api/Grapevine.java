@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 
 /**
- * One customer, restaurant or other user of a Grapevine cluster.
+ * A client that calls a Grapevine cluster as one user, such as a customer or a restaurant.
  *
  * <pre>{@code
  * try (Grapevine grapevine = Grapevine.connect("http://127.0.0.1:8080")) {
@@ -39,19 +39,18 @@ import okhttp3.HttpUrl;
  * }
  * }</pre>
  *
- * <p>This class takes care of what the HTTP API asks of its clients:
+ * <p>This class does everything that the HTTP API requires of its clients:
  *
  * <ul>
- *   <li>If a front end does not answer, the next one is asked.
- *   <li>A write that is repeated is carried out once.
- *   <li>After a write, or after an event, no front end answers with older data.
- *   <li>A subscription goes on at another front end, after the last event.
+ *   <li>If a front end does not respond, the call goes to the next one.
+ *   <li>A retried write is applied only once.
+ *   <li>After a write, or after an event, no front end returns older data.
+ *   <li>If a front end fails, a subscription resumes at a different one, after the last event.
  * </ul>
  *
  * <p>Thread-safe: all threads that use the same object are the same user. A program that serves
- * several users needs an object for each. Calls block until there is an answer, and throw {@link
- * GrapevineException} if there is none or if it is a refusal. What happens meanwhile, such as a
- * change of front end, is logged by the {@link System.Logger} {@code grapevine.api}.
+ * several users needs an object for each. Calls block until there is a response, and throw {@link
+ * GrapevineException} if there is none or if it is an error. Retries and fail-overs are logged by the {@link System.Logger} {@code grapevine.api}.
  */
 public final class Grapevine implements AutoCloseable {
   static final System.Logger LOGGER = System.getLogger("grapevine.api");

@@ -10,8 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Runs the kitchen of one restaurant. Its owner must be {@linkplain Grapevine#logIn logged in}.
- * Giving a command again changes nothing. Thread-safe.
+ * The kitchen operations of one restaurant, whose owner must be {@linkplain Grapevine#logIn logged in}. Every command is idempotent. Thread-safe.
  */
 public final class Kitchen {
   private final Grapevine grapevine;

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An order as it was when it was read. It does not change; read it again or follow it. */
+/**
+ * An immutable snapshot of an order. To see changes, read the order again or follow it.
+ */
 public final class Order extends Document {
   Order(JsonNode json) {
     super(json);

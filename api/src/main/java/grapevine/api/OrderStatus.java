@@ -2,7 +2,9 @@ package grapevine.api;
 
 import java.util.Arrays;
 
-/** Where an order is in its life. Later releases can have more statuses. */
+/**
+ * The status of an order. Later releases can add statuses.
+ */
 public enum OrderStatus {
   /** The restaurant has not answered yet. */
   PLACED,

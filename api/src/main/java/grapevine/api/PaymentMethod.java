@@ -3,7 +3,9 @@ package grapevine.api;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** How a customer pays. Later releases can have more ways. */
+/**
+ * How a customer pays. Later releases can add payment methods.
+ */
 public enum PaymentMethod {
   /** In cash, at the door or the counter. */
   CASH,

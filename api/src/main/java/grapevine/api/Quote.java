@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The price of a basket. A quote becomes one order at most, however often it is {@linkplain
- * Grapevine#place placed}. To order the same again, get another quote.
+ * The price of a basket. A quote creates at most one order, however often it is {@linkplain Grapevine#place placed}. To order the same basket again, get a new quote.
  */
 public final class Quote extends Document {
   private final Basket basket;

@@ -1,10 +1,8 @@
 package grapevine.api;
 
 /**
- * Gets the current state of something now and after every change. Each subscription calls its
- * watcher on a thread of its own, one call at a time.
- *
- * @param <T> what is watched
+ * Receives the current state of an order or a list, first when subscribed and then after every change. Each subscription calls its watcher on its own thread, one call at a time.
+ * @param <T> the type of the watched state
  */
 @FunctionalInterface
 public interface Watcher<T> {

@@ -1,8 +1,6 @@
 /**
- * Order food through a Grapevine cluster, and run the kitchens that cook it.
+ * A client library for ordering food from a Grapevine cluster, and for running a restaurant's kitchen.
  *
- * <p>Begin with {@link grapevine.api.Grapevine#connect(String...)}. What is in this package is
- * released: programs that use it work with all later releases. Later releases can add methods,
- * classes and order statuses. Other packages of this library are internal.
+ * <p>Start with {@link grapevine.api.Grapevine#connect(String...)}. This package is stable: programs that use it work with all later releases, which can add methods, classes and order statuses. The library's other packages are internal.
  */
 package grapevine.api;

@@ -19,7 +19,9 @@ import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the library promises, in the order of the list at the head of {@link Grapevine}. */
+/**
+ * The library's guarantees, in the order in which {@link Grapevine} lists them.
+ */
 class PromisesTest {
   @RegisterExtension private final TwoFrontEnds cluster = new TwoFrontEnds();
 

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** OkHttp sends a write again by itself when a connection that it has used before breaks. */
+/**
+ * OkHttp automatically resends a write when a reused connection breaks.
+ */
 class ResentWriteTest {
   @RegisterExtension private final TwoFrontEnds cluster = new TwoFrontEnds();
 

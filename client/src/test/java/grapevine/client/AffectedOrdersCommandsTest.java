@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that change a restaurant's settings show the orders that the answer names. */
+/**
+ * Commands that change a restaurant's settings list the orders that the change affects.
+ */
 class AffectedOrdersCommandsTest {
   private static final String SUNDAY =
       "{\"id\":\"o-77\",\"number\":\"KD 471\",\"wantedAt\":\"2027-07-04T18:00:00Z\"}";

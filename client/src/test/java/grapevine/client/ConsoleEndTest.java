@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A live view whose stream is refused while the user types nothing. */
+/**
+ * A live view ends correctly when its event stream is rejected while the user is idle.
+ */
 class ConsoleEndTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 

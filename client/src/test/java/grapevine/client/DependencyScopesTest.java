@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A module that names a library for its tests takes it away from the modules that it uses. Tests
- * have all libraries, so they never notice. The packaged program would not find its classes.
+ * If a module declares a library with test scope, Maven also removes it from the runtime class path of the modules that it depends on. Tests see all libraries and never notice, but the packaged program would fail.
  */
 class DependencyScopesTest {
   private static final Pattern DEPENDENCY =

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What owners type about options, dates and distances, and what the API gets. */
+/**
+ * Typed dish options, dates and distances are converted to the right API requests.
+ */
 class DishDetailCommandsTest {
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What customers learn about a dish and its allergens, and about a closed restaurant. */
+/**
+ * How dish details, allergens and closed restaurants are shown to customers.
+ */
 class DishFactsTest {
   private static final String PIE =
       """

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Menus come from files, and go to files. */
+/**
+ * The commands that import and export menu files.
+ */
 class MenuFileCommandsTest {
   private static final ByteString FILE = ByteString.decodeHex("ff00feefbbbf0a");
   private static final String UNDERSTOOD =

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Times, notes for dishes, and orders that become shorter. */
+/**
+ * Scheduled orders, notes on dishes, and removing dishes from an order.
+ */
 class OrdersForLaterCommandsTest {
   private static final String SLOTS =
       "\"slots\":[{\"at\":\"2020-01-01T18:30:00Z\"},{\"at\":\"2020-01-01T18:45:00Z\"}]";

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Paying, refunds and ways of payment in the terminal. */
+/**
+ * Payments, refunds and payment methods in the terminal.
+ */
 class PaymentCommandsTest {
   private static final String PAGE = "https://pay.invalid/c/" + "x".repeat(120);
   private static final String WAITING =

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeing and erasing all that is known of a person. */
+/**
+ * Exporting and erasing a person's data.
+ */
 class PersonalDataCommandsTest {
   private static final String GUEST = "{\"customerId\":\"g-1\",\"account\":null}";
   private static final String ANN = "{\"customerId\":\"g-1\",\"account\":{\"name\":\"Ann\"}}";

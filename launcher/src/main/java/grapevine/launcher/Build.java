@@ -38,15 +38,11 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /**
- * Builds the jars that {@code ./grapevine} runs, with one run of plain javac. Maven only finds the
- * libraries that the poms name. This shares no output with Maven's own build, so neither takes the
- * other's work for done.
+ * Builds the jars that {@code ./grapevine} runs, with a single run of javac. Maven is used only to resolve the libraries. The output is separate from Maven's, so that neither build mistakes the other's files for up-to-date results.
  *
- * <p>A build never harms a running process. A part's jar has all of Grapevine's classes that it
- * needs, and is replaced by renaming. Libraries have their version in their name, and are only
- * added.
+ * <p>A build never disturbs a running process. Each program's jar contains all the Grapevine classes that it needs, and is replaced by renaming. Library file names include their version, and libraries are only ever added.
  *
- * <p>Java runs this file from its source, so it must not use another class of the launcher.
+ * <p>Java runs this file directly from source, so it must not use any other class of the launcher.
  */
 public final class Build {
   private static final String LAUNCHER = "launcher";

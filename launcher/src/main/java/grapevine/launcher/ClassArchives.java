@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Makes the class archives that let a replica manager, a front end and a client start faster. It
- * never fails: without an archive, a process only starts more slowly.
+ * Creates the JVM class data archives that let replica managers, front ends and clients start faster. Errors are not fatal: without an archive, a process only starts more slowly.
  */
 public final class ClassArchives {
   private static final List<String> PARTS = List.of("replica", "frontend", "client");

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Runs the clients in this terminal, with tmux side by side. */
+/**
+ * Runs the terminal clients in the current terminal. Several clients are shown side by side with tmux.
+ */
 final class Clients {
   private final Cluster cluster;
   private final int count;

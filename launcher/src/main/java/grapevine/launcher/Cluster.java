@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One data directory, and the processes that run on it. */
+/**
+ * A cluster on this machine: its data directory and the processes that use it.
+ */
 final class Cluster {
   private static final Path PROC = Path.of("/proc");
   private static final String ARCHIVER = "archives";

@@ -1,6 +1,8 @@
 package grapevine.launcher;
 
-/** Ends the launcher with an exit code. The message is null if the reason is printed already. */
+/**
+ * Ends the launcher with an exit code. The message is null if the reason has already been printed.
+ */
 final class Failure extends RuntimeException {
   static final int USAGE = 2;
   static final int INTERRUPTED = 130;

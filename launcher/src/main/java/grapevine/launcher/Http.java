@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks processes on this machine. The JDK's newer client would take longer to load than to ask. */
+/**
+ * Sends HTTP requests to processes on this machine. It avoids the JDK's {@code HttpClient}, which takes longer to load than a request takes.
+ */
 final class Http {
   static final int PATIENT_MILLIS = 10_000;
   private static final int QUICK_MILLIS = 2_000;

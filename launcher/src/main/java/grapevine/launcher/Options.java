@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The command line of {@code launch.sh}. */
+/**
+ * The parsed command line of {@code launch.sh}.
+ */
 final class Options {
   private static final int CLIENTS_MAX = 99;
 

@@ -15,10 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Processes that outlive the launcher. Each has a pid file in {@code run} and a log in {@code
- * logs}. A pid file also says when its process began, so a reused id never gets a signal.
+ * Starts and stops background processes that outlive the launcher. Each has a pid file in {@code run} and a log in {@code logs}. The pid file also records the process's start time, so that a signal never goes to an unrelated process with a reused id.
  *
- * <p>Only Linux has the directory {@code proc}.
+ * <p>The directory {@code proc} exists only on Linux.
  */
 record Processes(Path folder, Path proc, Consumer<String> complaints) {
   private static final int STOP_SECONDS = 30;

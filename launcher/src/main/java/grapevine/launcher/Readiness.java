@@ -10,11 +10,9 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * One wait until processes serve customers, however slow this machine is.
+ * Waits until newly started processes can serve customers, however slow the machine is.
  *
- * <p>A process is not ready as soon as it answers, because an order must reach two disks. A replica
- * manager is ready when every front end sends it calls. A front end is ready when it has answered a
- * customer's request.
+ * <p>Responding is not enough, because an order must reach two disks. A replica manager is ready when every front end sends it calls. A front end is ready when it has answered a customer's request.
  */
 final class Readiness {
   static final int REPORT_SECONDS = 5;

@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Gets the link with which a new cluster is set up in the browser. Whoever opens it first becomes
- * the operator. So it is shown to the user, and written nowhere.
+ * Fetches the one-time link for setting up a new cluster in the browser. The first person to open the link becomes the operator, so it is only shown to the user and never saved.
  */
 record SetUpLink(Cluster cluster) {
   private static final Path OUTPUT = Path.of("/dev/fd/1");

@@ -12,8 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The content of {@code cluster.conf}, and the names, ports and options of the processes that
- * follow from it. Every release reads and writes this file, so its format must not change.
+ * The contents of {@code cluster.conf}, and the process names, ports and options derived from it. Every release reads and writes this file, so its format must not change.
  */
 final class Settings {
   static final String HOST = "127.0.0.1";

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs other programs. A command is given as words and lists of words. */
+/**
+ * Runs external programs. A command is passed as arguments and lists of arguments.
+ */
 final class Shell {
   private Shell() {}
 

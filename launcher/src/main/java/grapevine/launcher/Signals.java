@@ -4,8 +4,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Catches Ctrl-C, SIGTERM and SIGHUP. The JVM answers them by running its shutdown hooks. This hook
- * keeps the JVM alive, so that the main thread can clean up and choose the exit code.
+ * Catches Ctrl-C, SIGTERM and SIGHUP with a shutdown hook. The hook keeps the JVM alive, so that the main thread can clean up and choose the exit code.
  */
 final class Signals {
   private static volatile boolean hasArrived;

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Starts the processes that do not run. Without {@code --detach}, stays until the user is done. */
+/**
+ * Starts the cluster's processes that are not running. Without {@code --detach}, it stays in the foreground until the user quits.
+ */
 final class Start {
   /** Long enough to see that the others go on without a killed process. */
   private static final int PLAYGROUND_SECONDS = 10;

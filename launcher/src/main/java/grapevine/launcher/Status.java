@@ -6,7 +6,9 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/** One process in the output of {@code --status}. Its pid is null if it does not run. */
+/**
+ * One process in the output of {@code --status}. The pid is null if the process is not running.
+ */
 record Status(String name, Long pid, String url, String status) {
   private static final String LINE = "%-7s %-9s %-8s %-10s %s%n";
 

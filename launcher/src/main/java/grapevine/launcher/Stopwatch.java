@@ -1,6 +1,8 @@
 package grapevine.launcher;
 
-/** Counts whole seconds, whatever happens to the system's clock. */
+/**
+ * Measures elapsed whole seconds, unaffected by changes to the system clock.
+ */
 final class Stopwatch {
   private long startNanos = System.nanoTime();
 

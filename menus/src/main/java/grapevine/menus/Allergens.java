@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fourteen allergens that UK food businesses must declare (Food Information Regulations 2014).
- * A guest may rely on them, so a list that is not understood in full counts as not stated.
+ * Parses the fourteen allergens that UK food businesses must declare (Food Information Regulations 2014). Customers may rely on the result, so a list with any unrecognised entry counts as undeclared.
  */
 final class Allergens {
   private static final String SEPARATORS = ",;/|&+•().";

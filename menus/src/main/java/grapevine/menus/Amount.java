@@ -7,12 +7,10 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /**
- * A price as a file states it. A bare number has no unit yet: other prices of the file, or the
- * restaurant, tell whether it is pounds or pence.
- *
- * @param value null unless the amount is clear
- * @param saysPounds whether the bare numbers beside it are pounds too
- * @param currency null unless it is another than the pound; such an amount is unclear
+ * A price as written in a menu file. A bare number has no unit yet: the file's other prices, or the restaurant's owner, determine whether it is pounds or pence.
+ * @param value null if the price is unclear
+ * @param saysPounds whether this price implies that the bare numbers next to it are also pounds
+ * @param currency null unless the price is in a currency other than pounds, which makes it unclear
  */
 record Amount(Kind kind, BigDecimal value, boolean saysPounds, String currency) {
   enum Kind {

@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Finds out how the text of a file is encoded. Nothing outside the file says it. Detectors that
- * guess by letters took short Chinese and Korean menus for Western ones, so only what the bytes
- * prove counts.
+ * Detects the character encoding of a menu file from its bytes alone. It accepts only encodings that the bytes prove, because statistical detectors mistook short Chinese and Korean menus for Western ones.
  */
 final class Charsets {
   private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");

@@ -15,9 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads what the rows of a table state about diets and allergens: in lists, or by marks in a column
- * for each. A guest may rely on them, so whatever is in doubt is not stated, and the preview names
- * it.
+ * Reads diets and allergens from a menu table, either from lists in a cell or from one tick column for each. Customers may rely on the result, so a doubtful value counts as undeclared, and the import preview reports it.
  */
 final class Claims {
   private static final Pattern DIET_LIST =

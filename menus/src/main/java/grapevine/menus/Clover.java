@@ -2,7 +2,9 @@ package grapevine.menus;
 
 import java.util.Locale;
 
-/** Clover's inventory. Its headings and modifiers are in other files. */
+/**
+ * Reads a menu from a Clover inventory export. Clover exports categories and modifiers in separate files, so they are not read.
+ */
 final class Clover {
   private Clover() {}
 

@@ -10,14 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The name of a column, however it is joined or cased: "ItemName", "item_name" and "ITEM-NAME (EN)"
- * are one name.
- *
- * @param written null if the column has no name
+ * A column name, normalised for case and punctuation: "ItemName", "item_name" and "ITEM-NAME (EN)" are the same name.
+ * @param written the original name; null if the column has none
  * @param words in lower case, without the language
  * @param key the words, joined
- * @param bare the key without a remark: of "Category (optional)" only what comes before
- * @param isForeign whether it names a language other than English
+ * @param bare the key without a remark in brackets: "category" for "Category (optional)"
+ * @param isForeign whether the name mentions a language other than English
  */
 record ColumnName(String written, List<String> words, String key, String bare, boolean isForeign) {
   static final ColumnName NONE = new ColumnName(null, List.of(), "", "", false);

@@ -13,8 +13,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The columns of a table: their names, and what each is taken for. The owner's choices come first,
- * and stay.
+ * The names and roles of a menu table's columns. A role that the owner has chosen always overrides a detected one.
  */
 final class Columns {
   private final List<ColumnName> names = new ArrayList<>();

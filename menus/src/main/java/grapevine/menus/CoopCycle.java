@@ -1,6 +1,8 @@
 package grapevine.menus;
 
-/** CoopCycle's products. Their prices are in pence, and a tax class is no heading. */
+/**
+ * Reads a menu from a CoopCycle product export. Prices are in pence, and the tax class is not used as a menu heading.
+ */
 final class CoopCycle {
   private CoopCycle() {}
 

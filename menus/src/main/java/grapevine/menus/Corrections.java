@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the owner says about a file where we would have to guess.
- *
- * @param sheet its name or number; null for the first with a menu
- * @param columns by number, name or letter; an empty list if no column has this use
+ * The sheet and columns that the owner has chosen for a menu import, which override automatic detection.
+ * @param sheet the sheet's name or number; null for the first sheet with a menu
+ * @param columns the columns for each role, by number, name or letter; an empty list means that no column has the role
  */
 public record Corrections(String sheet, Map<Use, List<String>> columns) {
   public static final Corrections NONE = new Corrections(null, Map.of());

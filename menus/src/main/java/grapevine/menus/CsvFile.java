@@ -5,8 +5,7 @@ import java.util.List;
 import org.apache.commons.csv.CSVFormat;
 
 /**
- * A CSV file that spreadsheets open right: a byte order mark says that it is UTF-8, and no text is
- * run as a formula.
+ * Writes a CSV file that spreadsheet programs open correctly: a byte order mark identifies it as UTF-8, and text is escaped so that it cannot run as a formula.
  */
 public final class CsvFile {
   private static final char BYTE_ORDER_MARK = '\uFEFF';

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the signs, codes and names of currencies other than the pound. Nothing is converted. */
+/**
+ * Detects the symbols, codes and names of currencies other than the pound in a menu file. Prices are never converted.
+ */
 final class Currencies {
   private static final Set<String> POUNDS =
       Set.of(

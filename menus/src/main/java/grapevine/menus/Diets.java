@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The diets that a dish suits, where the file states them. Nothing is concluded from them. */
+/**
+ * Parses the diets that a menu file declares for a dish, such as vegan. No diet or allergen is inferred from them.
+ */
 final class Diets {
   static final List<String> KNOWN = List.of("vegetarian", "vegan", "halal", "kosher");
 
@@ -37,10 +39,9 @@ final class Diets {
       Pattern.compile("\\(?((available )?(on|upon|by) request|if .*|without .*)\\)?");
 
   /**
-   * What a text says.
-   *
-   * @param unread the entries that state none of the known diets
-   */
+ * The diets found in a text.
+ * @param unread the entries that match no known diet
+ */
   record Stated(List<String> diets, List<String> unread) {}
 
   private Diets() {}

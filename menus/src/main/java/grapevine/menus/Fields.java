@@ -13,7 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Reads JSON that others wrote. A field that is missing or of another kind counts as empty. */
+/**
+ * Reads fields leniently from third-party JSON. A field that is missing or has the wrong type counts as empty.
+ */
 final class Fields {
   /** Web pages have JSON that browsers accept, with raw line ends, comments and commas too many. */
   private static final ObjectReader LENIENT =

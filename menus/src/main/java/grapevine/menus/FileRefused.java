@@ -1,8 +1,7 @@
 package grapevine.menus;
 
 /**
- * Stops reading from deep inside a file. Only {@link MenuFile} catches it and makes it a value; it
- * has no stack trace because it is no mistake of ours.
+ * Aborts a menu import from deep inside a reader. Only {@link MenuFile} catches it, and returns the reason as a value. It has no stack trace, because it signals bad input and not a bug.
  */
 final class FileRefused extends RuntimeException {
   private static final long serialVersionUID = 1;

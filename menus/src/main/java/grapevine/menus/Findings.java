@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Collects what a reader finds and passes over, keeps it within the limits and puts it into the
- * file's order.
+ * Collects the dishes that a reader finds in a menu file and the parts that it skips. It enforces the size limits and sorts the results into file order.
  */
 final class Findings {
-  private record FoundAt(int row, ImportedDish dish) {}
+  private record DishAtRow(int row, ImportedDish dish) {}
 
-  private final List<FoundAt> dishes = new ArrayList<>();
+  private final List<DishAtRow> dishes = new ArrayList<>();
   private final List<Left> left = new ArrayList<>();
   private final Set<Unused> unused = new LinkedHashSet<>();
   private int choices;
@@ -50,7 +49,7 @@ final class Findings {
     if (dishes.size() == Limits.DISHES) {
       throw new FileRefused(Refusal.TOO_MANY_DISHES);
     }
-    dishes.add(new FoundAt(row == null ? 0 : row, dish));
+    dishes.add(new DishAtRow(row == null ? 0 : row, dish));
   }
 
   void left(Integer row, String name, Reason reason) {
@@ -94,7 +93,7 @@ final class Findings {
     if (dishes.isEmpty() && left.stream().anyMatch(one -> one.currency() != null)) {
       return refused(Refusal.OTHER_CURRENCY);
     }
-    dishes.sort(Comparator.comparingInt(FoundAt::row));
+    dishes.sort(Comparator.comparingInt(DishAtRow::row));
     left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));
     List<Unused> named =
         unused.stream()
@@ -104,7 +103,7 @@ final class Findings {
             .limit(Limits.UNUSED)
             .toList();
     return new MenuImport(
-        dishes.stream().map(FoundAt::dish).toList(),
+        dishes.stream().map(DishAtRow::dish).toList(),
         List.copyOf(left),
         null,
         new Reading(form, sheet, sheets, columns, named, unused.size() - named.size()));

@@ -1,9 +1,7 @@
 package grapevine.menus;
 
 /**
- * Keeps a spreadsheet from running a text of a CSV file as a formula. An apostrophe in front makes
- * it text, as OWASP recommends and WooCommerce's export does too. Texts that already look guarded
- * get one more, so that {@link #undone} always gives back what was written.
+ * Prevents spreadsheet programs from running a CSV cell as a formula, by prefixing an apostrophe, as OWASP recommends and WooCommerce's export does. Text that already looks escaped gets a second apostrophe, so that {@link #undone} always returns the original text.
  */
 final class FormulaGuard {
   private static final String STARTS = "=+-@\t\r\n＝＋－＠";

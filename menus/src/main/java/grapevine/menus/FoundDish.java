@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A dish while its file is being read. Most forms give every size a row of its own, so its price is
- * known only after the last of them.
+ * A dish that is being assembled from the rows of a menu file. Most formats have one row for each size, so the price is known only after the dish's last row.
  */
 final class FoundDish {
   private record Size(Integer row, String name, Amount price) {}

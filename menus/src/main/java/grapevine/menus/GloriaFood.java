@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * GloriaFood's menu. A size is added to the dish's price, and a heading can have options for all
- * its dishes.
+ * Reads a menu from a GloriaFood JSON export. A size's price is added to the dish's price, and a category can define options for all its dishes.
  */
 final class GloriaFood {
   private final Findings findings;

@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A list that somebody made in a spreadsheet. Its headings may be a column, or rows of their own; a
- * row with one text is a heading if dishes follow, and a closing note if none do.
+ * Reads a menu from a table that someone typed into a spreadsheet. Menu headings may be in a column or in separate rows. A row with a single text is a heading if dishes follow it, and a closing note otherwise.
  */
 final class HandMadeTable {
   private final Table table;

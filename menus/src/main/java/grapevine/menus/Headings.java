@@ -10,8 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Understands the column names that people give to their lists. Names are joined here, as {@link
- * ColumnName} joins them.
+ * Recognises the column names that people use in hand-made menu tables, such as "Dish" or "Category". The names are listed without spaces, as {@link ColumnName} normalises them.
  */
 record Headings(Columns columns) {
   private static final List<String> DISH =

@@ -5,9 +5,7 @@ import org.jsoup.parser.Parser;
 import org.jsoup.parser.Tag;
 
 /**
- * Takes the HTML out of a text that may have some. Only tags and entities that exist count, so that
- * "Fish&chips" and "under <5 minutes" stay. Jsoup knows them, but builds no tree: it would take
- * seconds for tags that are nested on purpose.
+ * Strips HTML from a text. Only real tags and entities are recognised, so "Fish&chips" and "under <5 minutes" are unchanged. Jsoup supplies the names but does not build a tree, which would take seconds for maliciously nested tags.
  */
 final class HtmlText {
   private static final int LONGEST_TAG = 12;

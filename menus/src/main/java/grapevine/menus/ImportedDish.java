@@ -5,12 +5,11 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 
 /**
- * One dish, as a file states it.
- *
- * @param id only our own files have it; null for all others
- * @param section the heading above it, or null
- * @param pricePence of the cheapest size; an option says what the others add
- * @param allergens null when the file does not state them, which is not the same as none
+ * One dish, as read from a menu file.
+ * @param id null unless the file is a Grapevine export
+ * @param section the menu heading above the dish, or null
+ * @param pricePence the price of the cheapest size; an option has the surcharges of the other sizes
+ * @param allergens null if the file does not declare them, which is not the same as none
  */
 public record ImportedDish(
     @JsonInclude(Include.NON_NULL) String id,

@@ -5,11 +5,10 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 
 /**
- * Something to choose with a dish, such as its size.
- *
- * @param id only our own files have it; null for all others
- * @param min how many choices a customer must take
- * @param max how many a customer can take
+ * A group of choices for an imported dish, such as its sizes.
+ * @param id null unless the file is a Grapevine export
+ * @param min how many choices a customer must select
+ * @param max how many choices a customer may select
  */
 public record ImportedOption(
     @JsonInclude(Include.NON_NULL) String id,

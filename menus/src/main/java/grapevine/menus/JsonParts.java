@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Knows which fields of some JSON a reader has asked for, so that the preview can name all others.
- * The objects of its trees note each question; no reader has to keep a list of what it reads.
+ * Tracks which fields of a JSON menu a reader has accessed, so that the import preview can list the unused ones. The JSON nodes record each access themselves, so readers need no bookkeeping.
  */
 final class JsonParts {
   private final IdentityHashMap<JsonNode, Set<String>> asked = new IdentityHashMap<>();
@@ -22,7 +21,7 @@ final class JsonParts {
 
   /** The fields of one object. */
   @SuppressWarnings("serial") // never serialized
-  private final class NotingFields extends LinkedHashMap<String, JsonNode> {
+  private final class TrackingFields extends LinkedHashMap<String, JsonNode> {
     private JsonNode object;
 
     @Override
@@ -36,10 +35,10 @@ final class JsonParts {
   }
 
   @SuppressWarnings("serial") // never serialized
-  private final class NotingNodes extends JsonNodeFactory {
+  private final class TrackingNodes extends JsonNodeFactory {
     @Override
     public ObjectNode objectNode() {
-      NotingFields fields = new NotingFields();
+      TrackingFields fields = new TrackingFields();
       ObjectNode object = new ObjectNode(this, fields);
       fields.object = object;
       return object;
@@ -48,7 +47,7 @@ final class JsonParts {
 
   /** Null when the text is not JSON. */
   JsonNode tree(String json) {
-    JsonNode tree = Fields.tree(json, new NotingNodes());
+    JsonNode tree = Fields.tree(json, new TrackingNodes());
     if (tree != null) {
       trees.add(tree);
     }

@@ -11,7 +11,9 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Finds out what the columns of a list hold where their names do not tell. */
+/**
+ * Guesses the roles of a menu table's columns from their contents, when the column names do not identify them.
+ */
 final class LayoutGuess {
   /** Words above the columns of other lists that a restaurant keeps. */
   private static final Set<String> OTHER_LISTS =

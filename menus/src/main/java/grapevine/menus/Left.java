@@ -4,16 +4,17 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 
 /**
- * A row that did not become a dish.
- *
- * @param row as a spreadsheet numbers it; null for JSON and web pages
- * @param name null when the file has none
- * @param currency that of the price, if it is unclear because it is not in pounds; else null
+ * A row of a menu file that was not imported as a dish.
+ * @param row the spreadsheet row number; null for JSON and web pages
+ * @param name null if the row has no name
+ * @param currency the price's currency if the row was skipped because it is not in pounds; otherwise null
  */
 public record Left(
     Integer row, String name, Reason reason, @JsonInclude(Include.NON_NULL) String currency) {
 
-  /** The first that fits is given. */
+  /**
+ * Why a row of a menu file was skipped. The first reason that applies is reported.
+ */
   public enum Reason {
     /** The file marks it as something else, such as a gift card, or it is a closing note. */
     NOT_A_DISH,

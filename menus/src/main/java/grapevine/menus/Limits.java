@@ -1,8 +1,7 @@
 package grapevine.menus;
 
 /**
- * Upper limits for what a file may hold. Anybody can send one, so reading must stay quick and small
- * whatever is in it. They are wider than what a menu may have: who stores it checks that.
+ * The size limits for an imported menu file. Anyone can upload a file, so reading must take little time and memory whatever the file contains. The stricter limits of a stored menu are checked when it is saved.
  */
 final class Limits {
   static final int FILE_BYTES = 2 << 20;

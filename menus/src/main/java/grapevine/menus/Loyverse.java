@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Loyverse's items. Rows of one handle are sizes, and only the first of them has a name. A set has
- * a row for each item in it.
+ * Reads a menu from a Loyverse item export. Rows with the same handle are sizes of one dish, and only the first has a name. A set has one row for each item in it.
  */
 final class Loyverse {
   private Loyverse() {}

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The menus of Uber Eats and Deliveroo: flat lists tied by ids, with prices in pence. They differ
- * only in the names of fields. Choices are items too, so a dish is what a heading lists.
+ * Reads the JSON menus of Uber Eats and Deliveroo, which differ only in field names. Both are flat lists linked by ids, with prices in pence. Choices are also items, so an item counts as a dish only if a category lists it.
  */
 final class Marketplace {
 

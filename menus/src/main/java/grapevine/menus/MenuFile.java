@@ -7,8 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a menu out of any file that restaurants have: exports of tills, shops and marketplaces, web
- * pages, spreadsheets and lists made by hand. The content tells the form; there is no file name.
+ * Reads a menu from a file in any supported format: exports from tills, online shops and marketplaces, web pages, spreadsheets and hand-made lists. The format is detected from the content, not from a file name.
  */
 public final class MenuFile {
   /** Longer files are refused. */

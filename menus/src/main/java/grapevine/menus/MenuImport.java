@@ -5,11 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 
 /**
- * What came out of a file: its dishes and what was left, both in the file's order, or the reason
- * why it was refused as a whole.
- *
- * @param refused null unless the file was refused; then the lists are null
- * @param reading null if the file was refused and has no columns or sheets to choose from
+ * The result of reading a menu file: the dishes and the skipped rows, both in file order, or the reason why the whole file was rejected.
+ * @param refused null unless the file was rejected, in which case the lists are null
+ * @param reading null if the file was rejected and has no columns or sheets to choose from
  */
 @JsonInclude(Include.NON_NULL)
 public record MenuImport(

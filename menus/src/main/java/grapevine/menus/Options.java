@@ -2,7 +2,9 @@ package grapevine.menus;
 
 import java.util.List;
 
-/** Makes options that a customer can always fulfil, whatever limits the file gives. */
+/**
+ * Creates imported dish options, adjusting the file's minimum and maximum number of choices so that a customer can always make a valid selection.
+ */
 final class Options {
   private Options() {}
 

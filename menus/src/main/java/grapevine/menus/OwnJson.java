@@ -6,7 +6,9 @@ import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The JSON of {@link MenuExport}, and of an import's result. Its texts are taken as they are. */
+/**
+ * Reads Grapevine's own JSON format, as written by {@link MenuExport} or returned by an import. Texts are imported unchanged.
+ */
 final class OwnJson {
   private OwnJson() {}
 

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The schema.org menu in the page of a Grapevine shop. Its texts are taken as they are, and it also
- * states allergens and options, for which schema.org has no words of its own.
+ * Reads the schema.org menu embedded in a Grapevine shop page. That menu adds allergens and options, for which schema.org has no properties. Texts are imported unchanged.
  */
 public final class OwnPage {
   /** The {@code additionalType} of such a menu. */

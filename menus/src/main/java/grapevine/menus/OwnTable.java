@@ -8,8 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The table of {@link MenuExport}, which people change and send back. A dish has a row for each
- * choice; below its first row, only the columns of options are filled.
+ * The table format that {@link MenuExport} writes, which owners edit and import again. A dish has one row for each choice; after the dish's first row, only the option columns are filled.
  */
 final class OwnTable {
   static final List<String> COLUMNS =

@@ -17,9 +17,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /**
- * Looks through a spreadsheet before the library reads it, because the library trusts it: it keeps
- * all cells of a row, gives them the place that the file names, works through every formula, and
- * slows down with each new name of an element. It gets only the parts that passed.
+ * Validates an xlsx file before the spreadsheet library reads it, and passes on only the parts that are safe. The library trusts its input: it keeps all cells of a row in memory, puts them at any position that the file specifies, processes every formula, and slows down with each new XML element name.
  */
 final class PackedFileCheck {
   private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();

@@ -7,8 +7,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 
 /**
- * Finds the JSON-LD scripts of a web page. Only they go to the HTML parser: a page of nested tags
- * would keep it busy for a minute.
+ * Extracts the JSON-LD scripts from a web page. Only these scripts go to the HTML parser, because a page of deeply nested tags would keep it busy for a minute.
  */
 final class PageScripts {
   private static final String START = "<script";

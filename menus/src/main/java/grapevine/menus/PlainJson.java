@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Names and prices as web sites keep them in JSON: in one list, or under headings. They become a
- * table with a column for each field, so they are read, shown and corrected like any other list.
+ * Reads a menu from generic JSON with names and prices, either in one list or grouped under headings. The JSON is converted to a table with one column for each field, so that it is read, previewed and corrected like any other table.
  */
 final class PlainJson {
   /** Fields that hold dishes or headings, and are no heading themselves. */
@@ -63,8 +62,10 @@ final class PlainJson {
    */
   private boolean hasPrices = true;
 
-  /** What the objects around a dish say about it; null for what they do not. */
-  private record Around(String heading, String currency, boolean isOff) {}
+  /**
+ * The values that a dish inherits from the JSON objects that enclose it. The heading and currency are null if none of them sets one.
+ */
+  private record Inherited(String heading, String currency, boolean isOff) {}
 
   private PlainJson(Findings findings) {
     this.findings = findings;
@@ -75,14 +76,14 @@ final class PlainJson {
     PlainJson reader = new PlainJson(findings);
     reader.hasPrices = reader.holdsDishes(tree);
     reader.search(
-        tree, new Around(null, reader.hasPrices ? null : Currencies.inFields(tree), false), false);
+        tree, new Inherited(null, reader.hasPrices ? null : Currencies.inFields(tree), false), false);
     if (!reader.rows.isEmpty()) {
       reader.rows.add(0, new Row(null, List.copyOf(reader.columns.values())));
     }
     return reader.rows;
   }
 
-  private void search(JsonNode node, Around around, boolean isInList) {
+  private void search(JsonNode node, Inherited around, boolean isInList) {
     if (node.isArray()) {
       boolean isOfDishes = !hasPrices || Fields.list(node).stream().anyMatch(this::isDish);
       for (JsonNode member : node) {
@@ -104,7 +105,7 @@ final class PlainJson {
   /**
    * The name of the outermost object is the restaurant's. That of an object in a list is a heading.
    */
-  private void group(JsonNode node, Around around, boolean isInList) {
+  private void group(JsonNode node, Inherited around, boolean isInList) {
     String title = isInList ? title(node) : null;
     String currency = around.currency;
     for (Map.Entry<String, JsonNode> field : node.properties()) {
@@ -122,7 +123,7 @@ final class PlainJson {
         String heading = title != null ? title : isHolder ? around.heading : field.getKey();
         search(
             node.path(field.getKey()),
-            new Around(heading, currency, isOff),
+            new Inherited(heading, currency, isOff),
             !isHolder && title == null);
       }
     }
@@ -203,7 +204,7 @@ final class PlainJson {
   /**
    * @param key the name of the field that holds the dish; null in a list
    */
-  private void dish(JsonNode dish, String key, Around around) {
+  private void dish(JsonNode dish, String key, Inherited around) {
     Map<String, String> cells = new LinkedHashMap<>();
     List<JsonNode> sizes = List.of();
     for (Map.Entry<String, JsonNode> field : dish.properties()) {

@@ -3,8 +3,7 @@ package grapevine.menus;
 import java.math.BigDecimal;
 
 /**
- * Reads the number of a price, with a point or a comma before the pence and any usual sign between
- * the thousands. A number that can be read in two ways is not read at all.
+ * Parses the number in a price, with a decimal point or comma and any common thousands separator. An ambiguous number is rejected.
  */
 final class PriceDigits {
   private static final int MOST_DIGITS = 12;

@@ -7,7 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Understands the name of a price column: "Price (£)", "Large price", "12oz". */
+/**
+ * Parses the name of a price column, such as "Price (£)", "Large price" or "12oz".
+ */
 final class PriceHeading {
   private static final Set<String> PRICE =
       Set.of("price", "prices", "preis", "prix", "precio", "prezzo", "prijs", "cena");
@@ -91,12 +93,11 @@ final class PriceHeading {
           "pieces");
 
   /**
-   * A column of prices.
-   *
-   * @param size what its name says beside "price", or null
-   * @param unit what its name says about bare numbers
-   * @param saysPrice false for a name that is only a size
-   */
+ * A column of prices in a menu table.
+ * @param size the size in the column's name, such as "Large", or null
+ * @param unit the unit that the column's name gives to bare numbers
+ * @param saysPrice false if the column's name is only a size
+ */
   record PriceColumn(int column, String size, Prices unit, boolean saysPrice) {}
 
   private PriceHeading() {}

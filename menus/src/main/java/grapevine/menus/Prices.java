@@ -1,8 +1,7 @@
 package grapevine.menus;
 
 /**
- * What whole numbers in a price column mean. Only the restaurant can tell when the file does not:
- * 145 may be a Chelsea bun in pence or a banquet in pounds.
+ * The unit of whole numbers in a price column: pounds or pence. If the file does not specify it, the owner must: 145 may be a Chelsea bun in pence or a banquet in pounds.
  */
 public enum Prices {
   UNKNOWN,

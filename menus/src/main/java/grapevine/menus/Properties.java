@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What tells the sizes of a dish apart. Two properties make one option: "Size / Milk" with the
- * choice "Small / Oat". Both texts are null when there is no property.
+ * The properties that distinguish the variants of a dish. Two properties are merged into one option: "Size / Milk" with the choice "Small / Oat". Both texts are null if the dish has no variant properties.
  */
 record Properties(String names, String values) {
   private static final String BETWEEN = " / ";

@@ -3,12 +3,10 @@ package grapevine.menus;
 import java.util.List;
 
 /**
- * How a file was read, and what it has that the menu will not have, besides the rows that are
- * {@link Left}.
- *
- * @param form whose export it is; null for a list made by hand
+ * Reports how a menu file was read, and which of its content was not imported. Skipped dish rows are reported separately, as {@link Left}.
+ * @param form the program that exported the file; null for a hand-made list
  * @param sheet the one of {@code sheets} that was read; null unless the file is a spreadsheet
- * @param moreUnused how many did not fit into {@code unused}
+ * @param moreUnused the number of entries that did not fit into {@code unused}
  */
 public record Reading(
     String form,
@@ -29,13 +27,14 @@ public record Reading(
       int number, String letter, String name, String example, Use use, boolean guessed) {}
 
   /**
-   * Something in the file that was passed over.
-   *
-   * @param row as a spreadsheet numbers it, or null
-   */
+ * A part of a menu file that the import ignored.
+ * @param row the spreadsheet row number, or null
+ */
   public record Unused(Kind kind, String name, Integer row) {}
 
-  /** What was passed over. */
+  /**
+ * The kinds of content that a menu import can ignore.
+ */
   public enum Kind {
     SHEET,
     COLUMN,

@@ -1,6 +1,8 @@
 package grapevine.menus;
 
-/** Why a file gives no menu at all. */
+/**
+ * The reason why a whole menu file was rejected.
+ */
 public enum Refusal {
   /** Whole numbers only, and nothing says pounds or pence. {@link Prices} answers the question. */
   PRICES_AMBIGUOUS,

@@ -4,11 +4,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A row of a table with something in it.
- *
- * @param number as a spreadsheet numbers it, with empty rows counted; null for a member of a list
- *     in JSON
- * @param cells as written; those at the end may be missing
+ * A non-empty row of a menu table.
+ * @param number the spreadsheet row number, counting empty rows; null for an element of a JSON list
+ * @param cells the original texts; trailing cells may be missing
  */
 record Row(Integer number, List<String> cells) {
   String cell(int column) {

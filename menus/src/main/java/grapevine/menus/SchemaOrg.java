@@ -12,9 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Menus that a web page states for search engines, in JSON-LD scripts with the words of schema.org.
- * The page's other text is not read. The parts of a menu stand inside each other, or point at each
- * other by their "@id".
+ * Reads a menu from the schema.org JSON-LD scripts that a web page provides for search engines. The page's other text is ignored. The parts of a menu are either nested or linked by "@id".
  */
 final class SchemaOrg {
   /** More than any menu nests its headings; pointers could lead deeper than the text. */

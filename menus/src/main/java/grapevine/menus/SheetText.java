@@ -1,8 +1,7 @@
 package grapevine.menus;
 
 /**
- * Characters that XML cannot hold or would change, as spreadsheets write them: a carriage return is
- * {@code _x000D_} (ECMA-376 part 1, 22.9.2.19, ST_Xstring).
+ * Escapes and unescapes the characters that XML cannot represent or would alter, as xlsx files do: a carriage return is {@code _x000D_} (ECMA-376 part 1, 22.9.2.19, ST_Xstring).
  */
 final class SheetText {
   private static final int LENGTH = "_x000D_".length();

@@ -5,8 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Shopify's products. Rows of one handle are sizes or further pictures, and only the first of them
- * has the title. The column names changed in 2024; both kinds are read.
+ * Reads a menu from a Shopify product export. Rows with the same handle are sizes or extra images of one dish, and only the first has the title. Shopify changed the column names in 2024; both versions are supported.
  */
 final class Shopify {
   private static final String[] HANDLE = {"handle", "url handle"};

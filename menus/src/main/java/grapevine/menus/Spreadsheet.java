@@ -19,7 +19,9 @@ import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 
-/** Reads the sheet of an xlsx file that has the menu. Its cells become the texts that they show. */
+/**
+ * Reads the sheet of an xlsx file that contains the menu. Each cell is converted to the text that it displays.
+ */
 final class Spreadsheet {
   private static final ReadingOptions WITH_FORMATS = new ReadingOptions(true, true);
 

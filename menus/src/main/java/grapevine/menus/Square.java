@@ -7,8 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Square's item library, with one row a size. Nothing but the order tells which rows belong
- * together: rows of one name next to each other, until a size comes again.
+ * Reads a menu from a Square item library export, which has one row for each size. Adjacent rows with the same name belong to one dish, until a size repeats.
  */
 final class Square {
   private static final int TOKEN_CHARS = 24;

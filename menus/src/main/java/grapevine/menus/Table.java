@@ -9,8 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rows below a table's column names. Readers get their cells through it, so it knows at the end
- * which columns were used, and it gives them the owner's column where one was chosen.
+ * The data rows of a menu table. Readers access all cells through this class, so that it can record which columns were used and apply the owner's column choices.
  */
 final class Table {
   private static final Pattern MODIFIER_SET =

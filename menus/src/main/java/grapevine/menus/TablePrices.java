@@ -6,18 +6,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads the prices of a table in the currency that it gives them: in the cell, in a column for it,
- * in the column's name, in a note, or beside other prices.
+ * Reads the prices of a menu table and determines their currency: from the cell, a currency column, the column's name, a note, or the other prices.
  */
 final class TablePrices {
-  /** What holds for all bare numbers of a column: another currency, or null. */
-  private record OfColumn(String currency) {}
+  /**
+ * The currency of all bare numbers in a price column; null unless it is a foreign currency.
+ */
+  private record ColumnCurrency(String currency) {}
 
   private final Columns columns;
   private final List<Row> rows;
   private final Prices answer;
 
-  private final Map<Integer, OfColumn> ofColumns = new HashMap<>();
+  private final Map<Integer, ColumnCurrency> ofColumns = new HashMap<>();
   private String noted;
   private boolean isPoundNoted;
 
@@ -77,13 +78,13 @@ final class TablePrices {
         : amount.in(ofColumns.computeIfAbsent(column, this::ofColumn).currency());
   }
 
-  private OfColumn ofColumn(int column) {
+  private ColumnCurrency ofColumn(int column) {
     ColumnName name = columns.name(column);
     if (name.currency() != null || name.words().contains("£") || name.words().contains("gbp")) {
-      return new OfColumn(name.currency());
+      return new ColumnCurrency(name.currency());
     }
     // The prices beside a bare number are only a hint, so the owner's answer outweighs them.
-    return new OfColumn(noted != null || answer != Prices.UNKNOWN ? noted : beside(column));
+    return new ColumnCurrency(noted != null || answer != Prices.UNKNOWN ? noted : beside(column));
   }
 
   private String beside(int column) {

@@ -6,38 +6,35 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Finds the column names of a table, and tells by them which program wrote it. All others count as
- * made by hand.
+ * Finds a menu table's header row, and uses the column names to detect which program exported the table. An unrecognised table is treated as hand-made.
  */
 record Tables(List<Row> rows, Prices prices, Corrections corrections, Findings findings) {
   /** Some put a title, a date or instructions above the column names. */
   private static final int ROWS_ABOVE = 30;
 
   /**
-   * A program's export.
-   *
-   * @param lacks uses for which it can take no column. If the owner chooses one, the table is read
-   *     as made by hand.
-   */
-  private record Form(
+ * The table format that one program exports.
+ * @param lacks the column roles that this format does not support. If the owner chooses a column for one, the table is read as hand-made.
+ */
+  private record Format(
       String name, Predicate<Columns> wrote, Consumer<Table> reader, Set<Use> lacks) {}
 
-  private static final Form OWN =
-      new Form("Grapevine", OwnTable::wrote, OwnTable::read, Set.of(Use.SIZE));
-  private static final List<Form> FORMS =
+  private static final Format OWN =
+      new Format("Grapevine", OwnTable::wrote, OwnTable::read, Set.of(Use.SIZE));
+  private static final List<Format> FORMS =
       List.of(
           OWN,
-          new Form("Square", Square::wrote, Square::read, Set.of()),
-          new Form("Loyverse", Loyverse::wrote, Loyverse::read, Set.of()),
-          new Form("Shopify", Shopify::wrote, Shopify::read, Set.of()),
-          new Form("WooCommerce", WooCommerce::wrote, WooCommerce::read, Set.of()),
-          new Form("Clover", Clover::wrote, Clover::read, Set.of(Use.SIZE)),
-          new Form("CoopCycle", CoopCycle::wrote, CoopCycle::read, Set.of(Use.SIZE)));
+          new Format("Square", Square::wrote, Square::read, Set.of()),
+          new Format("Loyverse", Loyverse::wrote, Loyverse::read, Set.of()),
+          new Format("Shopify", Shopify::wrote, Shopify::read, Set.of()),
+          new Format("WooCommerce", WooCommerce::wrote, WooCommerce::read, Set.of()),
+          new Format("Clover", Clover::wrote, Clover::read, Set.of(Use.SIZE)),
+          new Format("CoopCycle", CoopCycle::wrote, CoopCycle::read, Set.of(Use.SIZE)));
 
   MenuImport read() {
     List<Columns> candidates = rows.stream().limit(ROWS_ABOVE).map(Columns::new).toList();
     for (int i = 0; i < candidates.size(); i++) {
-      for (Form form : FORMS) {
+      for (Format form : FORMS) {
         if (form.wrote.test(candidates.get(i))
             && form.lacks.stream()
                 .allMatch(use -> corrections.columns().getOrDefault(use, List.of()).isEmpty())) {
@@ -96,7 +93,7 @@ record Tables(List<Row> rows, Prices prices, Corrections corrections, Findings f
    * @param names the place of the row of column names, or -1
    * @param form null for a list made by hand
    */
-  private MenuImport read(int names, Form form) {
+  private MenuImport read(int names, Format form) {
     Limits.atMost(Limits.TABLE_CELLS, (long) rows.size() * Row.width(rows));
     Row namesRow = names < 0 ? null : rows.get(names);
     Columns columns = new Columns(namesRow);

@@ -11,7 +11,9 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/** Reads a table from text, whatever stands between its cells. */
+/**
+ * Parses delimited text, such as CSV, into a table, and detects the delimiter.
+ */
 final class TextTable {
   /** In the order of preference: commas also stand inside texts and prices. */
   private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');

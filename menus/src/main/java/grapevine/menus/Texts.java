@@ -2,7 +2,9 @@ package grapevine.menus;
 
 import java.text.Normalizer;
 
-/** Turns what stands in a file into the text that a menu shows. */
+/**
+ * Cleans up text from an imported file for display on a menu.
+ */
 final class Texts {
   private Texts() {}
 

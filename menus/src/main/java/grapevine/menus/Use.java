@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 
-/** What a column of a file is taken for. */
+/**
+ * The role of a column in a menu file, such as name or price.
+ */
 public enum Use {
   NAME,
   PRICE,

@@ -7,8 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * WooCommerce's products. A size names its dish by SKU or by "id:44", and may stand before it. A
- * backslash keeps a comma inside a heading and writes a line end.
+ * Reads a menu from a WooCommerce product export. A size refers to its dish by SKU or as "id:44", and may come before the dish. A backslash escapes a comma in a category name, or a line break.
  */
 final class WooCommerce {
   private record Product(Row row, FoundDish dish) {}

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Splits lists that people write into a cell: "Milk, eggs and fish". */
+/**
+ * Splits a list that is written in one cell, such as "Milk, eggs and fish".
+ */
 final class Words {
   private Words() {}
 

@@ -1,6 +1,4 @@
 /**
- * Reads menus out of the files that restaurants have, and writes them back. {@link
- * grapevine.menus.MenuFile} and {@link grapevine.menus.MenuExport} are the two doors. Nothing here
- * touches a disk, a network, a clock or a thread: bytes go in, values come out.
+ * Imports and exports restaurant menu files. The entry points are {@link grapevine.menus.MenuFile} and {@link grapevine.menus.MenuExport}. The package uses no disk, network, clock or threads: bytes go in and values come out.
  */
 package grapevine.menus;

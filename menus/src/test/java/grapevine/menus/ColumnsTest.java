@@ -12,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Which column is taken for what: by its name, by a guess that the owner sees, or by the owner's
- * choice.
+ * A column gets its role from its name, from a guess that the owner can see, or from the owner's choice.
  */
 class ColumnsTest {
   @ParameterizedTest

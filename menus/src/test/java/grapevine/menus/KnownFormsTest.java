@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What programs export beyond the sample files. */
+/**
+ * Variations of the supported export formats that the sample files do not cover.
+ */
 class KnownFormsTest {
   @Test
   void schema_org_parts_may_point_at_each_other_and_have_no_type() {

@@ -10,7 +10,9 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
-/** Spreadsheets with one part exchanged. */
+/**
+ * Builds xlsx files in which one part is replaced.
+ */
 final class PackedFiles {
   private static final int MEGABYTE = 1 << 20;
 

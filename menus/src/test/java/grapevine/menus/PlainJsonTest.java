@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names and prices as web sites keep them. */
+/**
+ * Importing generic JSON with names and prices.
+ */
 class PlainJsonTest {
   @ParameterizedTest
   @ValueSource(

@@ -13,7 +13,9 @@ import java.io.File;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
-/** Bytes go in and values come out, so a file of a stranger reaches nothing else. */
+/**
+ * The module does no I/O, so an uploaded file cannot reach the disk or the network.
+ */
 class PureModuleTest {
   private static final JavaClasses MENUS =
       new ClassFileImporter()

@@ -10,7 +10,9 @@ import java.util.List;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/** Reads files that tests write, and puts what came out into short texts. */
+/**
+ * Imports files that tests write, and summarises the results as short texts.
+ */
 final class ReadFiles {
   private ReadFiles() {}
 

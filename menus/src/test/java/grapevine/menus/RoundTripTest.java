@@ -10,7 +10,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What is exported comes back unchanged, whatever restaurants call their dishes. */
+/**
+ * An exported menu is imported unchanged, whatever its dishes are called.
+ */
 class RoundTripTest {
   private static final int MENUS = 200;
 

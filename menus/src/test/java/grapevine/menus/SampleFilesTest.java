@@ -11,7 +11,9 @@ import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What must come out of each sample file, to the letter. {@code cases.json} tells what is hard. */
+/**
+ * The exact expected result for each sample file. {@code cases.json} describes the difficulty in each.
+ */
 class SampleFilesTest {
   record Case(String file, Prices prices, String expected) {
     @Override

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An import accounts for everything: what the file has and the menu will not is named. */
+/**
+ * An import reports every part of the file that it did not use.
+ */
 class UnusedTest {
   @Test
   void columns_rows_and_values_of_a_list_are_named() {

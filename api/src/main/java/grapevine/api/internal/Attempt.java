@@ -4,18 +4,26 @@ import java.time.Duration;
 
 /** The result of sending a call to one front end once. */
 sealed interface Attempt {
-  /** Any attempt that was not answered. */
+  /**
+ * An attempt that did not get a 2xx response.
+ */
   sealed interface Failed extends Attempt {
     Problem problem();
   }
 
-  /** A 2xx answer. */
+  /**
+ * An attempt that got a 2xx response.
+ */
   record Answered(Answer answer) implements Attempt {}
 
-  /** The call was refused for good; another front end would refuse it too, so none is asked. */
+  /**
+ * The call was rejected permanently. Any other front end would reject it too, so it is not retried.
+ */
   record Refused(Problem problem) implements Failed {}
 
-  /** The call certainly changed nothing; another front end may answer it. */
+  /**
+ * The attempt is known to have changed nothing, so the call can be retried at a different front end.
+ */
   record NotTaken(Problem problem, Duration retryAfter) implements Failed {}
 
   /** The connection was lost during a write, which may or may not have been carried out. */

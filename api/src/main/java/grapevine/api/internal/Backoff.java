@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long a stream waits before it connects again. When a front end dies, all its clients notice
- * at once, so each waits for a random time. The longest time doubles whenever all front ends have
- * failed once more. Owned by the stream's thread.
+ * Computes how long an event stream waits before it reconnects. When a front end dies, all its clients notice simultaneously, so each waits a random time. The maximum wait doubles after each round in which all front ends failed. Owned by the stream's thread.
  */
 final class Backoff {
   private static final long FIRST_MILLIS = 1_000;

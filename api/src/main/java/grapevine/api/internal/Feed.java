@@ -7,11 +7,12 @@ import java.util.function.Consumer;
 import okhttp3.HttpUrl;
 
 /**
- * A request for events, and what to do with them. Used by one thread at a time, for one connection
- * after the other.
+ * The request that opens an event stream, together with the handler of its events. Reused for each reconnection, by one thread at a time.
  */
 final class Feed {
-  /** Gets the events that have data. An {@link IOException} leads to a new connection. */
+  /**
+ * Handles the events that carry data. If it throws an {@link IOException}, the stream reconnects.
+ */
   interface Reader {
     void accept(ServerEvent event) throws IOException;
   }

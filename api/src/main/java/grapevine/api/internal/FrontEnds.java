@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 import okhttp3.HttpUrl;
 
 /**
- * Sends calls to the front ends that this client knows, one after the other until one answers.
- * Every attempt of a write has the same key, so it is safe to repeat. After a lost connection, only
- * a success is certain: if the next front end refuses, the write may still have been carried out.
- * Thread-safe.
+ * Sends a call to each known front end in turn until one responds. Every attempt of a write has the same idempotency key, so retries are safe. After a lost connection, only a success is conclusive: if the next front end rejects the write, the first may still have applied it. Thread-safe.
  */
 public final class FrontEnds implements AutoCloseable {
   /** Means "not verbose"; compared by identity. */
@@ -33,7 +30,9 @@ public final class FrontEnds implements AutoCloseable {
 
   private volatile int preferred;
 
-  /** Waits between two rounds. Tests replace it, so that they need not wait. */
+  /**
+ * Sleeps between two rounds of attempts. Tests replace it, so that they need not wait.
+ */
   public interface Pause {
     /** Waits as long as it is told to. */
     Pause SLEEPING = duration -> TimeUnit.MILLISECONDS.sleep(duration.toMillis());

@@ -17,9 +17,7 @@ import okhttp3.Response;
 import okio.BufferedSource;
 
 /**
- * Receives the server-sent events of one {@link Feed}. If the front end fails, the stream continues
- * at the next one after the last event received, so older events are not repeated. It ends when it
- * is closed, or when a front end refuses it for good.
+ * Receives the server-sent events of one {@link Feed}. If the front end fails, the stream resumes at the next front end after the last event received, so no event is repeated. The stream ends when it is closed, or when a front end rejects it permanently.
  */
 public final class LiveStream implements AutoCloseable {
   private final List<HttpUrl> urls;

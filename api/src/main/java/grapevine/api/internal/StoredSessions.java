@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The sessions of one person, at most one for each cluster. The one used last comes first, and is
- * where earlier releases look for the only one.
+ * The contents of a session file: at most one session for each cluster. The most recently used session comes first, because earlier releases read only that position.
  */
 record StoredSessions(List<Stored> all) {
   static final StoredSessions NONE = new StoredSessions(List.of());
@@ -19,8 +18,9 @@ record StoredSessions(List<Stored> all) {
   private static final int CLUSTERS_MAX = 16;
 
   /**
-   * @param frontEnds those that have accepted the session; none if an earlier release wrote it
-   */
+ * The saved session for one cluster.
+ * @param frontEnds the front ends that have accepted the session; empty if an earlier release saved it
+ */
   record Stored(Session session, Set<String> frontEnds) {
     private boolean isAtAny(Set<String> asked) {
       return frontEnds.stream().anyMatch(asked::contains);

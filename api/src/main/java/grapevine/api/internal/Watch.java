@@ -4,12 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Consumer;
 
 /**
- * One thing to follow in {@code /v1/events}. The watcher gets all of it, now and after every
- * change: an order, or a page with {@code items}. Ask {@link #isCut} whether a page is complete.
- *
+ * An order or a list to watch through {@code /v1/events}. The watcher receives the full state, first when subscribed and then after every change: an order, or a page with {@code items}. {@link #isCut} reports whether a page is truncated.
  * @param name the value of the parameter {@code watch}
- * @param earlier the stream that has the same at a front end of an earlier release; null if there
- *     is none
+ * @param earlier the equivalent stream on a front end of an earlier release; null if there is none
  */
 public record Watch(String name, Call earlier, Consumer<JsonNode> watcher) {
   private static final String ORDER = "order:";

@@ -1,5 +1,4 @@
 /**
- * Not part of what is released: any class here can change in any release. Sends calls to front
- * ends: fail-over, retries with the same key, the session and live streams.
+ * Sends calls to front ends, with fail-over, idempotent retries, sessions and event streams. This package is not public API: any class here can change in any release.
  */
 package grapevine.api.internal;

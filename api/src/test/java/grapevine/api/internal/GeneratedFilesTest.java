@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.common.fuzz.Fuzz;
 import org.junit.jupiter.api.Test;
 
-/** What the library reads from its session file and from traces, whatever it is. */
+/**
+ * The library tolerates any content in its session file and in traces.
+ */
 class GeneratedFilesTest {
   private static final int ROUNDS = 2_000;
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -18,8 +18,9 @@ public final class BackupFile {
   private final boolean isReplacing;
 
   /**
-   * @param lackingPhotos the hashes of photos that are used, and that no replica manager has given
-   */
+ * Describes a downloaded backup.
+ * @param lackingPhotos the hashes of photos that are in use, but that no replica manager sent
+ */
   public record Contents(long bytes, int photos, List<String> lackingPhotos) {}
 
   public BackupFile(Path file, boolean isReplacing) {

@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Keeps a copy of the list of erasures up to date. It asks all replica managers, because one may be
- * behind, and it never drops what the copy has.
+ * Updates a local copy of the list of personal data erasures. It asks every replica manager, because one may be behind, and it never removes an entry from the copy.
  */
 public final class ErasureListDownload {
   private static final int CONNECT_MILLIS = 3_000;
@@ -27,9 +26,10 @@ public final class ErasureListDownload {
   private final String clusterId;
 
   /**
-   * @param erasures how many the file has now; empty if no replica manager has given a list
-   * @param problems why some replica managers have given none
-   */
+ * The result of updating the local erasure list.
+ * @param erasures the number of erasures now in the file; empty if no replica manager sent a list
+ * @param problems the errors of the replica managers that sent no list
+ */
   public record Result(OptionalInt erasures, List<String> problems) {}
 
   public ErasureListDownload(Path file, String clusterId) {

@@ -1,2 +1,4 @@
-/** An operator's calls to replica managers, which are no part of the public API. */
+/**
+ * An operator's calls to replica managers. These calls are not part of the public API.
+ */
 package grapevine.client.admin;

@@ -13,9 +13,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands about who somebody is: accounts, logins and registered names. */
+/**
+ * The commands for accounts, logins and registered names.
+ */
 final class AccountCommand {
-  private record Owned(Caller.Account owner) {}
+  private record Ownership(Caller.Account owner) {}
 
   private AccountCommand() {}
 
@@ -148,7 +150,7 @@ final class AccountCommand {
         answer ->
             name == null
                 ? "This restaurant no longer has an owner."
-                : "Owner: " + answer.as(Owned.class).owner().name());
+                : "Owner: " + answer.as(Ownership.class).owner().name());
   }
 
   @Command(

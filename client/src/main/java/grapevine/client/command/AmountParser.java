@@ -7,8 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses money and distances as people write them: 1.50 or £15, 3km, 2 miles or 800m. Empty if
- * unclear.
+ * Parses typed amounts of money (1.50, £15) and distances (3km, 2 miles, 800m). The result is empty if the text is not valid.
  */
 final class AmountParser {
   private static final String POUNDS = "£?[0-9]{1,4}(?:\\.[0-9]{2})?";

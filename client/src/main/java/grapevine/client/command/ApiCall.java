@@ -7,7 +7,9 @@ import grapevine.client.request.Connection;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
-/** The options of a command that calls a front end and prints the answer, and the call itself. */
+/**
+ * The shared options of the commands that call a front end. Also makes the call and prints the response.
+ */
 class ApiCall extends Invocation {
   @Mixin private ConnectionOptions connection;
   @Mixin private JsonOption json;

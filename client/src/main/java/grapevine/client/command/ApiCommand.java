@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code grapevine api}: sends any request of the HTTP API, for all that has no command of its own.
+ * {@code grapevine api}: sends any request to the HTTP API, for endpoints that have no command of their own.
  */
 @Command(
     name = "api",
@@ -67,7 +67,9 @@ final class ApiCommand extends Invocation implements Callable<Integer> {
   @Mixin private OperatorOptions operator;
   @Mixin private KeyOption key;
 
-  /** What a shell offers. */
+  /**
+ * The HTTP methods that shell completion offers.
+ */
   static final class Methods implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

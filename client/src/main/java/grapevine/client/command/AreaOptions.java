@@ -40,7 +40,9 @@ final class AreaOptions {
       description = "Only deliveries from restaurants in these districts, such as LS6 LS7.")
   private List<String> districts;
 
-  /** What a shell offers. */
+  /**
+ * The distances that shell completion offers.
+ */
   static final class Distances implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

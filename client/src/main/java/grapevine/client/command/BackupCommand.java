@@ -26,7 +26,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grapevine backup}: saves all that one replica manager has committed in one file. */
+/**
+ * {@code grapevine backup}: saves all committed data of one replica manager in one file.
+ */
 @Command(
     name = "backup",
     description = "Copy all orders and photos of a running cluster into one file.",

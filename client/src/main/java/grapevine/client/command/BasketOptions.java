@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options that describe a basket, for quote and place. The request and the front end check the
- * values.
+ * The options that describe a basket, for the commands {@code quote} and {@code place}. The values are validated later, by the request and the front end.
  */
 final class BasketOptions {
 

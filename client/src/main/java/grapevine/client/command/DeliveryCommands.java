@@ -12,7 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A courier's commands. Those that only change a status are in {@link MoveCommands}. */
+/**
+ * The commands for couriers. Commands that only change an order's status are in {@link MoveCommands}.
+ */
 final class DeliveryCommands {
 
   private DeliveryCommands() {}

@@ -7,7 +7,9 @@ import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import picocli.CommandLine.Mixin;
 
-/** The options of a command that asks questions. It needs a terminal or piped answers. */
+/**
+ * The options of an interactive command, which needs a terminal or answers from a pipe.
+ */
 final class DialogueOptions extends Invocation {
   interface Dialogue {
     ExitCode run(Connection api, Prompt prompt, Screen screen);

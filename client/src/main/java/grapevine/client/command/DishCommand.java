@@ -77,7 +77,9 @@ final class DishCommand {
         description = "An optional extra; repeatable. Also replaces all existing options.")
     private List<String> extras;
 
-    /** A component that is null is not changed. */
+    /**
+ * The request body for adding or editing a dish. A null field is left unchanged.
+ */
     private record Body(
         String name,
         String category,

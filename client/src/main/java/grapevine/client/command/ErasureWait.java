@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** Follows an erasure for a while, and lets this computer forget the person. */
+/**
+ * Polls the progress of a personal data erasure until it completes or times out. If users erase their own data, it also deletes their local input history and session.
+ */
 final class ErasureWait {
   private static final long PAUSE_MILLIS = 1_000;
   private static final Request ANY_ORDER = Request.get("/v1/orders?limit=1");

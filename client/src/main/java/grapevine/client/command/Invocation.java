@@ -6,8 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * What every command has: help, and the user's terminal. A method takes it, or a subclass, as its
- * last mixin.
+ * Gives every command the --help option and access to the user's terminal. A command method takes this class, or a subclass, as its last mixin.
  */
 @Command(mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n")
 class Invocation {

@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** The option --json, which prints the answer's JSON for scripts instead of text. */
+/**
+ * The option --json, which prints the raw JSON response instead of formatted text.
+ */
 final class JsonOption {
-  /** The lines of an answer, for people. */
+  /**
+ * Formats a response as lines of text.
+ */
   interface Text {
     List<String> of(Screen screen, Answer answer);
   }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * A kitchen's commands for its orders. Those that only change a status are in {@link MoveCommands}.
+ * The commands for a kitchen's orders. Commands that only change an order's status are in {@link MoveCommands}.
  */
 final class KitchenCommands {
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands that limit what can be ordered: pauses, slots, portions and the uses of a voucher.
+ * The commands that limit ordering: pausing a restaurant, orders per time slot, portions in stock and voucher uses.
  */
 final class LimitCommands {
   private static final Duration PAUSE_MAX = Duration.ofDays(31);

@@ -16,7 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of operator commands: the replica manager to call and the cluster's key. */
+/**
+ * The options of the operator commands that call a replica manager: its URL and the cluster key.
+ */
 @Command(
     sortOptions = false,
     exitCodeListHeading = "Exit codes:%n",

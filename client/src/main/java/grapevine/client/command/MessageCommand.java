@@ -47,7 +47,9 @@ final class MessageCommand {
         (screen, answer) -> MessageText.message(screen, answer.as(Message.class)));
   }
 
-  /** Exactly one of these options is given. */
+  /**
+ * The options that choose a message's recipient. Exactly one must be given.
+ */
   static final class Receiver {
     @Option(names = "--order", paramLabel = "ORDER", description = "Everyone involved in an order.")
     private String order;
@@ -85,14 +87,16 @@ final class MessageCommand {
         "  grapevine message list --order ORDER",
         "  grapevine message list --with Bob --json"
       })
-  static void list(@ArgGroup Asked asked, @Mixin PageOptions part, @Mixin ApiCall call) {
+  static void list(@ArgGroup Filter asked, @Mixin PageOptions part, @Mixin ApiCall call) {
     call.read(
-        part.of(Objects.requireNonNullElseGet(asked, Asked::new).request()),
+        part.of(Objects.requireNonNullElseGet(asked, Filter::new).request()),
         (screen, answer) -> MessageText.messages(screen, answer.asPageOf(Message.class)));
   }
 
-  /** At most one of these options is given. */
-  static final class Asked {
+  /**
+ * The options that filter the message list. At most one may be given.
+ */
+  static final class Filter {
     @Option(names = "--unread", description = "Only unread messages.")
     private boolean unread;
 
@@ -119,9 +123,9 @@ final class MessageCommand {
       @Parameters(arity = "1..100", paramLabel = "ID", description = "Ids from message list.")
           List<String> ids,
       @Mixin ApiWrite call) {
-    record Marked(List<String> ids) {}
+    record MarkedAsRead(List<String> ids) {}
     call.confirm(
         Request.post("/v1/messages/read").withJson(Codec.write("ids", ids)),
-        answer -> "Read: " + answer.as(Marked.class).ids().size());
+        answer -> "Read: " + answer.as(MarkedAsRead.class).ids().size());
   }
 }

@@ -10,7 +10,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands with which kitchens and couriers change an order's status, one for each change. */
+/**
+ * The commands that kitchens and couriers use to change an order's status, such as {@code accept} and {@code deliver}.
+ */
 final class MoveCommands {
   private static final String REASON = "The reason; the customer sees it.";
 

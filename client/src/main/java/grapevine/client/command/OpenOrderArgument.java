@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Parameters;
 
-/** The argument ORDER for kitchens and couriers, who know their open orders by the short number. */
+/**
+ * The argument ORDER in kitchen and courier commands. It accepts an order id, or the short number of an open order, such as KD 471.
+ */
 final class OpenOrderArgument {
   /** Two words, so that KD 471 needs no quotes. */
   @Parameters(

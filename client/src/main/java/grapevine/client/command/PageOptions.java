@@ -4,7 +4,9 @@ import grapevine.api.Request;
 import grapevine.client.request.Requests;
 import picocli.CommandLine.Option;
 
-/** The options that select a part of a list. */
+/**
+ * The pagination options --limit and --cursor.
+ */
 final class PageOptions {
   @Option(names = "--limit", paramLabel = "N", description = "Show at most N.")
   private Integer limit;

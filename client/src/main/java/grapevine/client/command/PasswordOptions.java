@@ -8,8 +8,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /**
- * Reads the password from a file, the environment or a prompt. It is never an argument, because
- * other users can see those and the shell keeps them in its history.
+ * Reads the password from a file, the environment or a prompt. The password is never a command-line argument, because other users can see arguments and the shell saves them in its history.
  */
 final class PasswordOptions {
   private static final String VARIABLE = "GRAPEVINE_PASSWORD";

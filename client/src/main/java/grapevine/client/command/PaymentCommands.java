@@ -13,7 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands about money: paying, refunds, and a restaurant's ways of payment. */
+/**
+ * The commands for paying, refunding and setting a restaurant's payment methods.
+ */
 final class PaymentCommands {
   private record Refund(Long pence, String reason) {}
 

@@ -20,12 +20,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that show and erase all that is known of a person. */
+/**
+ * The commands that export and erase a person's data.
+ */
 final class PersonalDataCommands {
   private static final String CONFIRMATION = "erase";
 
-  /** The body of the request. It is empty for a guest. */
-  private record Wanted(
+  /**
+ * The body of an erasure request. It is empty for a guest.
+ */
+  private record ErasureRequest(
       String password, String account, List<String> orderIds, Boolean wholeCustomer) {}
 
   private PersonalDataCommands() {}
@@ -129,7 +133,7 @@ final class PersonalDataCommands {
           // instead.
           boolean hasPassword = me != null || (isOwn && password.hasFile());
           String secret = hasPassword ? password.read(terminal, false) : null;
-          Wanted wanted = new Wanted(secret, account, orders, orders == null ? null : isWhole);
+          ErasureRequest wanted = new ErasureRequest(secret, account, orders, orders == null ? null : isWhole);
           Request request = Request.post("/v1/erasures").withJson(Codec.write(wanted));
           return api.send(asOperator.apply(request).withKey(call.announceKey()));
         });

@@ -4,7 +4,9 @@ import grapevine.client.json.Codec;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that describe a restaurant. The front end checks their values. */
+/**
+ * The options for a restaurant's profile. The front end validates their values.
+ */
 final class ProfileOptions {
 
   @Option(names = "--postcode", paramLabel = "P", description = "The restaurant's postcode.")

@@ -5,8 +5,7 @@ import grapevine.common.release.ProcessRelease;
 import picocli.CommandLine.IVersionProvider;
 
 /**
- * The answer to {@code --version}: release and feature level as the cluster shows them, and the
- * commit, which only {@code ./grapevine} knows.
+ * Provides the output of {@code --version}: the release, the feature level and the commit. The script {@code ./grapevine} passes the commit in an environment variable.
  */
 final class ReleaseText implements IVersionProvider {
   @Override

@@ -23,7 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grapevine restaurant}: lets owners open restaurants and describe them. */
+/**
+ * {@code grapevine restaurant}: lets owners create restaurants and edit their profiles.
+ */
 final class RestaurantCommand {
   private static final String HIDDEN = "Hidden: customers cannot find this restaurant or order from it.";
 

@@ -182,8 +182,8 @@ public final class RootCommand implements Runnable {
   }
 
   /**
-   * A command is a static method of {@code home}, or that class itself if it has the annotation.
-   */
+ * Locates a command: either a static method of {@code home}, or {@code home} itself if the class is annotated as a command.
+ */
   private record Entry(Class<?> home, String name, List<Entry> subcommands) {
     Entry(Class<?> home, String name) {
       this(home, name, List.of());

@@ -3,7 +3,7 @@ package grapevine.client.command;
 import java.util.function.Supplier;
 
 /**
- * The arguments are wrong. The client prints the message with the command's name, and ends with 2.
+ * Thrown when a command's arguments are invalid. The client prints the command's name and the message, and exits with code 2.
  */
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;

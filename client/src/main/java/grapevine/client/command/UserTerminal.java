@@ -19,9 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * The input, screen and environment of the process. Tests pass their own. {@code input} reads the
- * lines of {@code stdin}. It is opened on first use, so that commands that ask nothing never read
- * them.
+ * The input, screen and environment variables of the client process; tests substitute their own. {@code input} reads lines from {@code stdin}. It is opened on first use, so that a command without prompts does not consume standard input.
  */
 public record UserTerminal(
     InputStream stdin,

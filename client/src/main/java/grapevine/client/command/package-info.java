@@ -1,2 +1,4 @@
-/** The command line: one class a command, and what the process is connected to. */
+/**
+ * The client's commands, their shared options, and the terminal that they run in.
+ */
 package grapevine.client.command;

@@ -3,8 +3,7 @@ package grapevine.client.console;
 import java.util.List;
 
 /**
- * A command that users type in the live view. {@code usage} shows its arguments, {@code argument}
- * is the kind of the first one.
+ * A command that users type in the live view of a kitchen or courier. {@code usage} shows its arguments, and {@code argument} is the type of the first argument.
  */
 record Command(String name, String usage, String description, Argument argument, Action action) {
   /** A command whose arguments Tab does not complete. */
@@ -26,7 +25,9 @@ record Command(String name, String usage, String description, Argument argument,
     DISH
   }
 
-  /** Carries out the command with the text typed after its name, and returns what to print. */
+  /**
+ * Runs a live view command with the text typed after its name, and returns the lines to print.
+ */
   interface Action {
     List<String> run(String arguments);
   }

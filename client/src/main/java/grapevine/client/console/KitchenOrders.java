@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes one page of what a kitchen works on: its open orders, and the orders for later that it has
- * started before they are due. Thread-safe.
+ * Merges a kitchen's open orders, and the scheduled orders that it has started early, into one page. Thread-safe.
  */
 final class KitchenOrders {
   private static final Set<String> STARTED = Set.of("PREPARING", "READY", "OUT_FOR_DELIVERY");

@@ -19,12 +19,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Carries out commands. Keeps a write without an answer, so that it can be repeated with its key.
+ * Runs the commands of a live view. If a write gets no response, this class remembers it, so that the user can retry it with the same idempotency key.
  */
 final class OrderActions {
   private static final Duration LONGEST = Duration.ofDays(1);
 
-  /** A write, how to send it, and how to format its answer. */
+  /**
+ * A write request, with the code that sends it and formats its response.
+ */
   private record Write(
       Request request, Function<Request, Answer> send, Function<Answer, List<String>> show) {}
 

@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The live view of a kitchen or courier: orders appear by themselves, and the user types commands
- * to change them. It stays open after a failed command.
+ * The live view of a kitchen or courier: new orders appear automatically, and the user types commands to change them. The view stays open after a failed command.
  */
 public abstract class OrderConsole {
 

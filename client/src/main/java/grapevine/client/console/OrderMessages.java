@@ -15,8 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Tells a kitchen what others write about the orders on its board. It has to ask again and again:
- * no stream has these messages, and they are in no inbox.
+ * Shows a kitchen the messages that others write about its current orders. It polls, because these messages are in no event stream and no inbox.
  */
 final class OrderMessages implements AutoCloseable {
   private static final int LOOK_SECONDS = 8;

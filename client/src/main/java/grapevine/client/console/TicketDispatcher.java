@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Prints a ticket for the kitchen when an order is accepted, and another one when an accepted order
- * changes or is called off. Thread-safe.
+ * Prints a kitchen ticket when an order is accepted, and a new ticket when an accepted order is changed or cancelled. Thread-safe.
  */
 public final class TicketDispatcher {
 

@@ -32,8 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The story of the demo: a customer, a kitchen and two couriers use two front ends, while a replica
- * manager is killed and restarted. Each step also checks what Grapevine promises.
+ * The script of the demo: a customer, a kitchen and two couriers use two front ends, while a replica manager is killed and restarted. Each step also checks one of Grapevine's guarantees.
  */
 public final class DemoScenario {
   private static final String POSTCODE = "DH1 3LE";
@@ -325,10 +324,10 @@ public final class DemoScenario {
 
   /** Waits until gossip has brought what others wrote. */
   private static List<String> awaitTexts(Person reader, Request list, int count) {
-    record Written(String text) {}
-    Supplier<List<Written>> items = () -> reader.send(list).asPageOf(Written.class).items();
+    record MessageBody(String text) {}
+    Supplier<List<MessageBody>> items = () -> reader.send(list).asPageOf(MessageBody.class).items();
     await(() -> items.get().size() >= count, "A message never came");
-    return items.get().stream().map(Written::text).toList();
+    return items.get().stream().map(MessageBody::text).toList();
   }
 
   /** Returns how many milliseconds that took. */

@@ -17,7 +17,7 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
   private static final long END_SECONDS_MAX = 10;
 
   /** A process as {@code launch.sh --status --json} lists it. */
-  private record Launched(String name, String kind, String url, long pid) {}
+  private record ListedProcess(String name, String kind, String url, long pid) {}
 
   private final Path launcher;
   private final Path data;
@@ -38,7 +38,7 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
   /** Starts the cluster and waits until all processes are ready. */
   public void start() {
     run("--detach", "--fresh", "--port", port, "2", "3", "0");
-    for (Launched process : processes()) {
+    for (ListedProcess process : processes()) {
       if (process.kind().equals("frontend")) {
         frontEnds.add(process.url());
       }
@@ -66,7 +66,7 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
 
   @Override
   public void kill(String replicaManager) {
-    for (Launched process : processes()) {
+    for (ListedProcess process : processes()) {
       if (process.name().equals(replicaManager)) {
         end(process.pid());
         return;
@@ -101,10 +101,10 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
     }
   }
 
-  private Launched[] processes() {
+  private ListedProcess[] processes() {
     String status = run("--status", "--json");
     try {
-      return Codec.read(status, Launched[].class);
+      return Codec.read(status, ListedProcess[].class);
     } catch (GrapevineException e) {
       throw new DemoFailed("launch.sh --status --json said: " + status);
     }

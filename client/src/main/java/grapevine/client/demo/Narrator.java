@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Prints the events of the demo with their time and the person. Thread-safe. */
+/**
+ * Prints each event of the demo with the elapsed time and the name of the person who acts. Thread-safe.
+ */
 final class Narrator {
   private static final int NAME_CHARS = 9;
   private static final String INDENT = " ".repeat(9 + NAME_CHARS + 1);

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Follows Ann's order live and prints each new status. */
+/**
+ * Watches the order of Ann, the demo's customer, and prints each new status.
+ */
 final class OrderScreen implements AutoCloseable {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 

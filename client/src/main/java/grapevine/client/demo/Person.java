@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A person with a session of their own, who uses one front end and the others if it fails. */
+/**
+ * A user in the demo. Each has a separate session and a preferred front end, and fails over to the other front ends.
+ */
 record Person(String name, Connection api) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -5,7 +5,9 @@ import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import java.util.OptionalInt;
 
-/** The objects that all steps of the dialogue share. */
+/**
+ * The objects that all steps of the interactive ordering dialogue share.
+ */
 record Conversation(Connection api, Prompt prompt, Screen screen, OrderDraft draft) {
 
   Reply ask(String question, String help) {

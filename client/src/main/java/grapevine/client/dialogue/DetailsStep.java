@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Asks for name, address and note, one field at a time. b goes back one field. */
+/**
+ * Asks for the customer's name, address and notes, one field at a time. Typing {@code b} goes back one field.
+ */
 record DetailsStep(Conversation conversation) {
   private static final int TEXT_CHARS_MAX = 100;
   private static final int NOTE_CHARS_MAX = 500;
 
-  /** One question. Enter keeps the text that was typed before. */
+  /**
+ * One field of the address form. Pressing Enter keeps its previous value.
+ */
   private record Field(
       String label, boolean required, int charsMax, Supplier<String> get, Consumer<String> set) {}
 

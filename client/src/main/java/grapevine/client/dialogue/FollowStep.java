@@ -11,8 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows each change of the placed order live, until the order is finished or the user presses
- * Enter. A person can then order again.
+ * Shows each status change of the placed order, until the order is finished or the user presses Enter. The user can then place a new order.
  */
 record FollowStep(Conversation conversation) {
   private static final String HELP =

@@ -4,7 +4,9 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads the user's answers from a terminal with a line editor, or from a pipe. For one thread. */
+/**
+ * Reads the user's input from a terminal with a line editor, or from a pipe. Not thread-safe.
+ */
 public interface LineSource {
 
   static LineSource of(InputStream input) {
@@ -27,7 +29,9 @@ public interface LineSource {
   /** Whether this source itself prints the question and the typed text. */
   boolean isEditor();
 
-  /** What somebody has typed who watches something. */
+  /**
+ * The result of checking for user input while the client is showing live updates.
+ */
   enum Typed {
     NOTHING,
     HELP,

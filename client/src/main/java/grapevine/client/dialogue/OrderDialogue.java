@@ -7,7 +7,9 @@ import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 import grapevine.ordering.payments.PaymentMethod;
 
-/** The dialogue from postcode to a followed order. After a failed call, the user can try again. */
+/**
+ * The interactive ordering dialogue, from entering a postcode to tracking the order. After a failed request, the user can retry.
+ */
 public final class OrderDialogue {
   private Conversation conversation;
 

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The user's input so far. Used only by the dialogue's thread. */
+/**
+ * The order that the user has entered so far. Used only by the dialogue's thread.
+ */
 final class OrderDraft {
   String postcode;
   final List<Restaurant> restaurants = new ArrayList<>();

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Waits until the placed order is paid online. The user can choose the door instead. */
+/**
+ * Waits until the placed order is paid online. The user can switch to paying at the door instead.
+ */
 record PayStep(Conversation conversation) {
 
   Step run(Order placed) {

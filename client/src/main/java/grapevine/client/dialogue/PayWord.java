@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The words for the ways of payment, in options and in answers. */
+/**
+ * Parses the names that users type for payment methods: cash, card and online.
+ */
 public final class PayWord {
   public static final String ALL = "cash, card (at the door) or online";
 

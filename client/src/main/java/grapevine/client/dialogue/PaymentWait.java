@@ -11,7 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Shows where an order can be paid online, and waits while it is unpaid. */
+/**
+ * Prints the link to an order's online payment page, and waits while the order is unpaid.
+ */
 public final class PaymentWait {
   private static final int EVENTS_AHEAD_MAX = 100;
   private static final Duration LOOK = Duration.ofMillis(100);

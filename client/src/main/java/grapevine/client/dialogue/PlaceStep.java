@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks for confirmation and places the order. After an attempt without an answer, the user cannot
- * go back to the basket: a changed basket needs a new key and could become a second order.
+ * Asks for confirmation and places the order. After an attempt that got no response, the user cannot go back to the basket: a changed basket needs a new idempotency key and could become a second order.
  */
 record PlaceStep(Conversation conversation) {
 

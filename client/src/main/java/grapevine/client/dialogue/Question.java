@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A question, its help text and the completions for what is typed. The history keeps an answer only
- * if it has no personal data ({@code isKept}).
+ * A prompt's question, with its help text and Tab completions. The answer is saved in the input history only if it has no personal data ({@code isKept}).
  */
 public record Question(
     String text, String help, Function<String, List<String>> completions, boolean isKept) {

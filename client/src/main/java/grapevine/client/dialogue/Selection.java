@@ -6,9 +6,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 
 /**
- * The item of a numbered list that the user typed, by its number, its name or a part of its name.
- * If the text matches more than one item, {@code candidates} has their names, and the numbers of
- * those that share a name.
+ * Matches the user's input against a numbered list, by number, name or part of a name. If several items match, {@code candidates} lists their names, with the numbers of items that share a name.
  */
 public record Selection(OptionalInt index, List<String> candidates) {
   private static final int CANDIDATES_MAX = 4;

@@ -1,6 +1,8 @@
 package grapevine.client.dialogue;
 
-/** The steps of the dialogue. There is no way back from FOLLOW, because the order is placed. */
+/**
+ * The steps of the ordering dialogue. The user cannot go back from FOLLOW, because the order has been placed.
+ */
 enum Step {
   POSTCODE,
   RESTAURANT,

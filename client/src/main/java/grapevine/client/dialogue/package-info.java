@@ -1,2 +1,4 @@
-/** {@code grapevine order}: one class for each step, from the postcode to the followed order. */
+/**
+ * {@code grapevine order}: one class for each step of the dialogue, from entering a postcode to tracking the order.
+ */
 package grapevine.client.dialogue;

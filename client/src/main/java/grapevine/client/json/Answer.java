@@ -1,9 +1,8 @@
 package grapevine.client.json;
 
 /**
- * A successful answer, as {@code --json} prints it.
- *
- * @param isReplayed whether an earlier request with the same key had carried out the write
+ * A successful API response, as {@code --json} prints it.
+ * @param isReplayed whether an earlier request with the same idempotency key had already applied the write
  */
 public record Answer(String json, boolean isReplayed) {
   public <T> T as(Class<T> type) {

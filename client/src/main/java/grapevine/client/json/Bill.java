@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
-/** What a quote and an order have in common. */
+/**
+ * The lines and amounts that a quote and an order have in common.
+ */
 public sealed interface Bill permits Quote, Order {
   List<Line> lines();
 
@@ -24,12 +26,11 @@ public sealed interface Bill permits Quote, Order {
   Arrival arrival();
 
   /**
-   * A dish with its choices.
-   *
-   * @param heading empty unless the menu has another dish of this name
-   * @param allergens null if they are not known
-   * @param ordered null unless some have run out
-   */
+ * One line of a bill: a dish with its choices.
+ * @param heading the dish's menu section; empty unless the menu has a second dish with this name
+ * @param allergens null if they are not known
+ * @param ordered the quantity originally ordered; null unless the kitchen reduced it
+ */
   record Line(
       String itemId,
       String name,

@@ -3,7 +3,9 @@ package grapevine.client.json;
 import java.util.List;
 import java.util.Map;
 
-/** Who the session belongs to. {@code account} is null for a guest. */
+/**
+ * The user that the session belongs to. {@code account} is null for a guest.
+ */
 public record Caller(
     String customerId,
     Account account,

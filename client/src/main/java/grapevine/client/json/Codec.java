@@ -22,9 +22,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Reads answers into records, and writes the bodies of requests. Front ends of other releases send
- * more or fewer fields, so unknown fields are ignored, and a missing string, list or map is empty.
- * Every string is made {@link Printable} here, so no caller can forget that.
+ * Parses JSON responses into records, and writes request bodies. Front ends of other releases send more or fewer fields, so unknown fields are ignored, and a missing string, list or map is empty. Every string passes through {@link Printable} here, so no caller can forget to sanitize it.
  */
 public final class Codec {
   private static final JsonSetter.Value EMPTY = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);

@@ -5,9 +5,8 @@ import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
 /**
- * A dish as customers or its owner see it. Each of them gets only some of the fields.
- *
- * @param portionsLeft null if they are not counted
+ * A dish in a menu response. Customers and the restaurant's owner each receive only some of the fields.
+ * @param portionsLeft null if the restaurant does not count portions
  */
 public record Dish(
     String id,
@@ -25,7 +24,9 @@ public record Dish(
     List<Option> options) {
   public record Option(String name, int min, int max, List<Choice> choices) {}
 
-  /** {@code diet} and {@code allergens} are null if the restaurant has not stated them. */
+  /**
+ * One choice of a dish option. {@code diet} and {@code allergens} are null if the restaurant has not declared them.
+ */
   public record Choice(
       String id,
       String name,

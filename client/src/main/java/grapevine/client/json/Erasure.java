@@ -3,11 +3,9 @@ package grapevine.client.json;
 import java.util.List;
 
 /**
- * An erasure, and how far it is. Its stage is a string, so that one of a later release can be
- * shown.
- *
- * @param missing the replica managers that it waits for
- * @param openOrders the ids of the orders that it waits for; empty for strangers
+ * The progress of a personal data erasure. The stage is a string, so that a stage added by a later release can still be shown.
+ * @param missing the replica managers that the erasure is waiting for
+ * @param openOrders the ids of the orders that the erasure is waiting for; empty if the caller may not see them
  */
 public record Erasure(
     String id,

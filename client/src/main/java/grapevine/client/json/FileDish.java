@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
-/** A dish as a menu's file has it. {@code allergens} is null if the file does not state them. */
+/**
+ * A dish as read from an imported menu file. {@code allergens} is null if the file does not declare them.
+ */
 public record FileDish(
     String section,
     String name,

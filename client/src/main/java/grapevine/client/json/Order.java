@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An order. Its status is a string, so that one of a later release can be shown.
- *
+ * An order in an API response. The status is a string, so that a status added by a later release can still be shown.
  * @param deliverTo null if the user may not see it
- * @param payment null if all that is known is that it is paid at the door
- * @param distanceMetres null except among the offers of an area
+ * @param payment null if the order is paid at the door and has no further payment details
+ * @param distanceMetres null unless the order is a delivery offer that was filtered by area
  */
 public record Order(
     String id,
@@ -59,14 +58,18 @@ public record Order(
 
   public record Refund(long pence, String state) {}
 
-  /** Tells an empty note for the door from none, with which the courier gets the other note. */
+  /**
+ * Distinguishes an empty door note from a missing one. If it is missing, the courier sees the kitchen note instead.
+ */
   public record Notes(Object doorNote) {
     public boolean areTwo() {
       return doorNote != null;
     }
   }
 
-  /** A change of the status, or something else that has happened, like a hand-over. */
+  /**
+ * An entry in an order's history: a status change, or a different event such as a hand-over.
+ */
   public record Event(String status, String at, String by, FreeText reason) {}
 
   /** Who gets the order; all fields are empty if that is not known. */

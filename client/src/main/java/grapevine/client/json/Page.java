@@ -3,8 +3,7 @@ package grapevine.client.json;
 import java.util.List;
 
 /**
- * A part of a list. A GET says by {@code nextCursor} that the list goes on, and a stream by {@code
- * more}.
+ * One page of a list. If the list has more items, a GET response sets {@code nextCursor} and an event stream sets {@code more}.
  */
 public record Page<T>(List<T> items, String nextCursor, boolean more) {
   public static <T> Page<T> of(List<T> items, boolean isCut) {

@@ -2,7 +2,9 @@ package grapevine.client.json;
 
 import java.util.List;
 
-/** The price of a basket, and what keeps it from being ordered. */
+/**
+ * The price of a basket, and any issues that prevent ordering it.
+ */
 public record Quote(
     List<Line> lines,
     long subtotalPence,

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The basket that repeats an earlier order with the menu of today.
+ * A basket that repeats an earlier order, using today's menu.
  *
  * @param request the body of a quote, with any fields that a later release has added
  */

@@ -19,7 +19,9 @@ public record Restaurant(
     long minimumOrderPence,
     List<Integer> etaMinutes,
     boolean degraded) {
-  /** A page of a search, with the credits that the providers of its data ask for. */
+  /**
+ * A page of restaurant search results, with the attributions that the data providers require.
+ */
   public record Found(
       List<Restaurant> items,
       String nextCursor,
@@ -27,7 +29,9 @@ public record Restaurant(
       List<String> attributions,
       Town elsewhere) {}
 
-  /** Where the demo has restaurants. A search names one only if none delivers to its postcode. */
+  /**
+ * A town that has demo restaurants. A search suggests one only if no restaurant delivers to the postcode.
+ */
   public record Town(String name, String postcode) {
     public String advice() {
       return "The demo has restaurants in " + name + ": try " + postcode + ".";

@@ -5,10 +5,8 @@ import grapevine.api.Request;
 import grapevine.client.json.Answer;
 
 /**
- * Where a courier works: at the restaurants within this distance of a postcode, or at those of some
- * districts.
- *
- * @param districts as they were typed; null if the postcode counts
+ * The area in which a courier works: either a radius around a postcode, or a list of postcode districts.
+ * @param districts as the user typed them; null if the area is a radius
  */
 public record Area(String postcode, int withinMetres, String districts) {
   /** How front ends of earlier releases refuse a parameter that they do not know. */

@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The requests that more than one command sends. All others stand in their command. */
+/**
+ * Builds the requests that several commands share. Every other request is built in its own command.
+ */
 public final class Requests {
   /** The largest page size of a list. */
   public static final int PAGE_MAX = 100;
 
-  /** The body of a change of an order's status. Both may be null. */
+  /**
+ * The request body for changing an order's status. Both fields may be null.
+ */
   public record Move(String readyAt, String reason) {
     public static final Move PLAIN = new Move(null, null);
   }
@@ -157,8 +161,8 @@ public final class Requests {
   }
 
   public static Request message(String account, String text) {
-    record Direct(String to, String text) {}
-    return Request.post("/v1/messages").withJson(Codec.write(new Direct(account, text)));
+    record DirectMessage(String to, String text) {}
+    return Request.post("/v1/messages").withJson(Codec.write(new DirectMessage(account, text)));
   }
 
   /** Posts a notice, a broadcast, or a message about an order. */

@@ -12,8 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Shows on a terminal that the client waits for an answer, once that takes longer than a second. On
- * Ctrl-C, prints how to repeat a write that has no answer yet.
+ * Shows a wait indicator on the terminal when a response takes longer than a second. On Ctrl-C, it prints how to retry a write that has no response yet.
  */
 public final class WaitDisplay {
   private static final String CLEAR = "\r\u001b[K";

@@ -3,7 +3,9 @@ package grapevine.client.terminal;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The user's home. The JVM only knows the account's, but people and scripts set HOME. */
+/**
+ * Finds the user's home directory. It prefers the variable HOME, which users and scripts can set and the JVM ignores.
+ */
 public final class HomeFolder {
   private HomeFolder() {}
 

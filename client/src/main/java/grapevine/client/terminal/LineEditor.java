@@ -89,7 +89,9 @@ public final class LineEditor implements LineSource {
     }
   }
 
-  /** Leaves out numbers and single letters, which nobody looks for again. */
+  /**
+ * An input history that skips numbers and single letters, which are not worth recalling.
+ */
   private static final class Words extends DefaultHistory {
     private static final int CHARS_MIN = 3;
 

@@ -5,7 +5,9 @@ import grapevine.client.json.Order;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the orders that a changed setting would refuse, and says what the owner can do. */
+/**
+ * Lists the existing orders that a changed restaurant setting would no longer allow, and the commands that the owner can use on them.
+ */
 public final class AffectedOrdersText {
   private record Affected(List<Order> affectedOrders) {}
 

@@ -8,7 +8,9 @@ import grapevine.client.request.Area;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats a courier's area, and how far away its offers are. */
+/**
+ * Formats a courier's area and the distances to the delivery offers in it.
+ */
 public final class AreaText {
   private AreaText() {}
 
@@ -17,8 +19,8 @@ public final class AreaText {
     if (area.districts() != null) {
       return "in " + Printable.clean(area.districts()).toUpperCase(Locale.ROOT);
     }
-    record Taken(List<String> districts) {}
-    List<String> districts = offers.as(Taken.class).districts();
+    record SearchedDistricts(List<String> districts) {}
+    List<String> districts = offers.as(SearchedDistricts.class).districts();
     String postcode = Printable.clean(area.postcode()).toUpperCase(Locale.ROOT);
     return districts.isEmpty()
         ? "within %s of %s"

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Says for which diets food is, and which allergens it has. An empty list of allergens only means
- * that there are none if the restaurant has said so.
+ * Formats the diets and allergens of a dish. An empty allergen list is shown as "none" only if the restaurant has declared that there are none.
  */
 final class DietText {
   private static final String ASK = "allergens: ask the restaurant";

@@ -3,7 +3,9 @@ package grapevine.client.text;
 import grapevine.client.json.Erasure;
 import java.util.List;
 
-/** Says what an erasure does, and how far it is. */
+/**
+ * Formats the warning shown before a personal data erasure, and the erasure's progress.
+ */
 public final class ErasureText {
   private ErasureText() {}
 

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Judges the exercises of course/README.md by what the cluster says.
- *
- * @param isSolved whether the cluster is as the exercise wants it
- * @param text what was found, or what is still missing
+ * Checks an exercise of course/README.md against the state of the cluster.
+ * @param isSolved whether the cluster is in the state that the exercise asks for
+ * @param text describes the result, or the step that is still missing
  */
 public record ExerciseResult(boolean isSolved, String text) {
   /** A replica manager is silent if it has not reported for so long. */

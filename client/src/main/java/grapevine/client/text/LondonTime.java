@@ -10,7 +10,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Says when something will be, in the time of the restaurants, which all are in the UK. */
+/**
+ * Formats dates and times in the London time zone, because all restaurants are in the UK.
+ */
 public final class LondonTime {
   static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final DateTimeFormatter TODAY = format("HH:mm");

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Says how a file with a menu was understood, and what was left out. */
+/**
+ * Formats the result of a menu import: how the file was read, and which parts were skipped.
+ */
 public final class MenuFileText {
   private static final Map<String, String> REFUSALS =
       Map.of(
@@ -43,7 +45,9 @@ public final class MenuFileText {
           "PRICE_MISSING", "the price is missing",
           "PRICE_UNCLEAR", "the price is unclear");
 
-  /** The answer to a dry run or an import. Each has only some of the fields. */
+  /**
+ * The response to a menu import or its dry run. Each of the two sets only some of the fields.
+ */
   private record MenuFile(
       String refused,
       Reading reading,
@@ -69,7 +73,9 @@ public final class MenuFileText {
           "PART",
           "Parts");
 
-  /** How a file was read. */
+  /**
+ * The format, sheet and columns that were used to read a menu file.
+ */
   record Reading(
       String form,
       String sheet,

@@ -7,11 +7,15 @@ import grapevine.client.json.Page;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats notices, messages and reviews: a line about each, with its text below. */
+/**
+ * Formats notices, messages and reviews, each as a header line followed by its text.
+ */
 public final class MessageText {
   public record Notice(String at, String by, FreeText text) {}
 
-  /** {@code answer} is null if the restaurant has given none. */
+  /**
+ * A customer's review. {@code answer} is null if the restaurant has not replied.
+ */
   public record Review(String at, String by, int stars, FreeText text, ReviewAnswer answer) {}
 
   public record ReviewAnswer(FreeText text, boolean reviewChanged) {}

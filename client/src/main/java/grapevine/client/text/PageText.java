@@ -3,7 +3,9 @@ package grapevine.client.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says how to go on with a list. */
+/**
+ * Formats the hint that shows how to get the next page of a list.
+ */
 public final class PageText {
   private PageText() {}
 

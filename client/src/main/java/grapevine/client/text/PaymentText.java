@@ -5,9 +5,11 @@ import grapevine.client.json.Order;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats an order's money, and a restaurant's ways of payment. */
+/**
+ * Formats an order's payment and refunds, and a restaurant's payment methods.
+ */
 public final class PaymentText {
-  private record Ways(List<String> methods, boolean onlinePossible, String whyNotOnline) {}
+  private record PaymentMethods(List<String> methods, boolean onlinePossible, String whyNotOnline) {}
 
   private PaymentText() {}
 
@@ -75,7 +77,7 @@ public final class PaymentText {
   }
 
   public static List<String> ofRestaurant(Screen screen, Answer answer) {
-    Ways ways = answer.as(Ways.class);
+    PaymentMethods ways = answer.as(PaymentMethods.class);
     List<String> lines = new ArrayList<>();
     lines.addAll(
         screen.wrap(

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Formats a problem: title, detail, and what the user can do about it. */
+/**
+ * Formats an API error: its title, its detail, and advice for the user.
+ */
 public final class ProblemText {
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
@@ -70,8 +72,8 @@ public final class ProblemText {
           Map.entry("NOT_AN_ANSWER", "Check the address in --front-end."));
 
   /**
-   * The fields that only some problems have. {@code quote} is null unless the price has changed.
-   */
+ * The fields that only some API errors have. {@code quote} is null unless the price has changed.
+ */
   record Details(
       List<Quote.Issue> issues,
       List<SlotText.Slot> slots,

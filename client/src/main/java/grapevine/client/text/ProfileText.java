@@ -3,7 +3,9 @@ package grapevine.client.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats what a restaurant says of itself. */
+/**
+ * Formats a restaurant's profile.
+ */
 public final class ProfileText {
   public record Profile(
       String restaurantId,

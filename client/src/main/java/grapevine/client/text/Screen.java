@@ -6,8 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The client's output. Answers go to {@code out} and all else to {@code err}, so that a pipe only
- * gets answers. Colour codes are printed only if {@code colour} is true.
+ * The client's output. Results go to {@code out} and everything else to {@code err}, so that a pipe receives only results. Colour codes are printed only if {@code colour} is true.
  */
 public record Screen(
     PrintStream out, PrintStream err, int width, boolean colour, String poundSign) {

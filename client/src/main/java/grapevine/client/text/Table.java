@@ -9,8 +9,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Fits rows to a width by cutting the widest flexible columns first. Text that was cut ends in
- * "..". Callers must clean the cells with {@link Printable}.
+ * Formats rows as a table of a given width, truncating the widest flexible columns first. Truncated text ends in "..". Callers must sanitize the cells with {@link Printable}.
  */
 public final class Table {
   private static final int FLEXIBLE_MIN = 6;
@@ -20,7 +19,9 @@ public final class Table {
 
   private static final String GAP = "  ";
 
-  /** A heading and how its column behaves. */
+  /**
+ * A table column's heading and layout rules.
+ */
   public record Column(String heading, boolean right, boolean flexible, boolean isOptional) {
     public static Column left(String heading) {
       return new Column(heading, false, false, false);

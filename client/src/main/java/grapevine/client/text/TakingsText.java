@@ -7,9 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats the takings of some days. */
+/**
+ * Formats a restaurant's takings for a range of days.
+ */
 public final class TakingsText {
-  /** {@code serviceFeePence} and {@code money} are null in the answers of earlier releases. */
+  /**
+ * A restaurant's takings for a range of days. {@code serviceFeePence} and {@code money} are null in responses from earlier releases.
+ */
   private record Takings(
       String from,
       String to,
@@ -22,11 +26,11 @@ public final class TakingsText {
       int open,
       int lost,
       List<ByService> services,
-      List<Sold> dishes,
-      Paid money) {}
+      List<DishSales> dishes,
+      CashFlow money) {}
 
-  private record Paid(
-      List<ByWay> ways,
+  private record CashFlow(
+      List<ByPaymentMethod> ways,
       long toCardsPence,
       long byHandPence,
       long leftPence,
@@ -36,13 +40,13 @@ public final class TakingsText {
       long unpaidPence,
       List<Driver> drivers) {}
 
-  private record ByWay(String way, int orders, long totalPence) {}
+  private record ByPaymentMethod(String way, int orders, long totalPence) {}
 
   private record Driver(String name, long cashPence, long cardPence, long notStatedPence) {}
 
   private record ByService(String service, int orders, long totalPence) {}
 
-  private record Sold(String name, String heading, String quantity, long totalPence) {}
+  private record DishSales(String name, String heading, String quantity, long totalPence) {}
 
   private TakingsText() {}
 
@@ -92,12 +96,12 @@ public final class TakingsText {
     return lines;
   }
 
-  private static List<String> cashBook(Screen screen, Paid paid, long totalPence) {
+  private static List<String> cashBook(Screen screen, CashFlow paid, long totalPence) {
     if (paid.ways().isEmpty() && totalPence == 0) {
       return List.of();
     }
     List<String> lines = new ArrayList<>(List.of("", "Money in and out:"));
-    for (ByWay part : paid.ways()) {
+    for (ByPaymentMethod part : paid.ways()) {
       String way =
           part.way().equals("AT_DOOR")
               ? "at the door, method unknown"
@@ -142,9 +146,9 @@ public final class TakingsText {
     return lines;
   }
 
-  private static List<String> dishes(Screen screen, List<Sold> dishes) {
+  private static List<String> dishes(Screen screen, List<DishSales> dishes) {
     Table table = new Table(Column.flexible("Dish"), Column.right("Sold"), Column.right("Sum"));
-    for (Sold dish : dishes) {
+    for (DishSales dish : dishes) {
       table.row(
           OrderText.dish(dish.name(), dish.heading()),
           dish.quantity(),

@@ -1,2 +1,4 @@
-/** Formats answers for a terminal. */
+/**
+ * Formats API responses for a terminal.
+ */
 package grapevine.client.text;

@@ -5,8 +5,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /**
- * Spells text with the letters of the printer's code page. Text never becomes a command: whatever
- * is no printable character is left out.
+ * Encodes text in the printer's code page. Unprintable characters are dropped, so that text can never act as a printer command.
  */
 final class CodePage {
   static final Charset PAGE_858 = Charset.forName("IBM00858");

@@ -11,22 +11,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Names dishes on paper so that no two look alike. A dish whose name the printer cannot spell, or
- * spells like another, gets its number on the menu: "[dish 3] ????". So does a choice, among those
- * of its dish. What the menu did not have gets the next number, and a number never changes.
+ * Gives each dish a label that is unique on a printed ticket. If the printer cannot print a dish's name, or prints two names identically, the label includes the dish's position on the menu: "[dish 3] ????". Choices are numbered in the same way within their dish. A dish that was not on the menu gets the next free number, and numbers never change.
  */
 final class DishLabels {
   /** Of dishes, and of the choices of one: far more than a menu has. */
   private static final int KNOWN_MAX = 10_000;
 
-  private record Known(int number, String name, String heading, List<String> choices) {}
+  private record NumberedDish(int number, String name, String heading, List<String> choices) {}
 
-  private final Map<String, Known> dishes = new HashMap<>();
+  private final Map<String, NumberedDish> dishes = new HashMap<>();
 
   /** Takes the dishes of a menu, in its order. */
   void learnMenu(List<Dish> menu) {
     for (Dish item : menu) {
-      Known dish = learn(item.id(), item.name(), item.category());
+      NumberedDish dish = learn(item.id(), item.name(), item.category());
       for (Dish.Option option : item.options()) {
         option.choices().forEach(choice -> learn(dish, choice.name()));
       }
@@ -36,14 +34,14 @@ final class DishLabels {
   /** Takes the dishes of an order. Call it before their labels are asked for. */
   void learnOrder(Order order) {
     for (Bill.Line line : order.lines()) {
-      Known dish = learn(line);
+      NumberedDish dish = learn(line);
       line.choices().forEach(choice -> learn(dish, choice));
     }
   }
 
   /** The dish of an order's line, with its choices. */
   String of(Bill.Line line) {
-    Known dish = learn(line);
+    NumberedDish dish = learn(line);
     List<String> choices =
         line.choices().stream().map(choice -> mark(dish, choice) + choice).toList();
     String label = mark(dish, line) + OrderText.dish(line);
@@ -52,32 +50,32 @@ final class DishLabels {
 
   /** Whether the label of this line has a number in it. */
   boolean isNumbered(Bill.Line line) {
-    Known dish = learn(line);
+    NumberedDish dish = learn(line);
     return !mark(dish, line).isEmpty()
         || line.choices().stream().anyMatch(choice -> !mark(dish, choice).isEmpty());
   }
 
-  private Known learn(Bill.Line line) {
+  private NumberedDish learn(Bill.Line line) {
     return learn(line.itemId(), line.name(), line.heading());
   }
 
-  private Known learn(String id, String name, String newHeading) {
-    Known known = dishes.getOrDefault(id, new Known(dishes.size() + 1, "", "", new ArrayList<>()));
+  private NumberedDish learn(String id, String name, String newHeading) {
+    NumberedDish known = dishes.getOrDefault(id, new NumberedDish(dishes.size() + 1, "", "", new ArrayList<>()));
     String heading = newHeading.isEmpty() ? known.heading : spelt(newHeading);
-    Known dish = new Known(known.number, spelt(name), heading, known.choices);
+    NumberedDish dish = new NumberedDish(known.number, spelt(name), heading, known.choices);
     if (dishes.size() < KNOWN_MAX) {
       dishes.put(id, dish);
     }
     return dish;
   }
 
-  private static void learn(Known dish, String choice) {
+  private static void learn(NumberedDish dish, String choice) {
     if (!dish.choices.contains(choice) && dish.choices.size() < KNOWN_MAX) {
       dish.choices.add(choice);
     }
   }
 
-  private String mark(Known dish, Bill.Line line) {
+  private String mark(NumberedDish dish, Bill.Line line) {
     String name = spelt(line.name());
     boolean hasTwin =
         dishes.values().stream()
@@ -86,7 +84,7 @@ final class DishLabels {
     return hasTwin || CodePage.isLost(OrderText.dish(line)) ? "[dish " + dish.number + "] " : "";
   }
 
-  private static String mark(Known dish, String choice) {
+  private static String mark(NumberedDish dish, String choice) {
     boolean hasTwin =
         dish.choices.stream()
             .anyMatch(other -> !other.equals(choice) && spelt(other).equals(spelt(choice)));

@@ -1,6 +1,8 @@
 package grapevine.client.ticket;
 
-/** The rolls of thermal printers. */
+/**
+ * The supported paper widths of thermal printers.
+ */
 public enum Paper {
   MM_58(32),
 

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Where tickets go: a printer on the network, a printer's device, or a file. */
+/**
+ * The destination of printed tickets: a network printer, a printer device or a file.
+ */
 public interface PrinterPort {
   /** Hands one ticket over. After a failure, the printer may have a part of it. */
   void send(byte[] ticket) throws IOException;
@@ -56,8 +58,8 @@ public interface PrinterPort {
   }
 
   /**
-   * The printer has reset the connection after the whole ticket was sent. It may have printed it.
-   */
+ * Thrown when the printer resets the connection after the whole ticket was sent. The ticket may have been printed.
+ */
   final class ConnectionReset extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -67,8 +69,8 @@ public interface PrinterPort {
   }
 
   /**
-   * One connection for each ticket: many printers take only one, and a till may need them too.
-   *
+ * A network printer. Each ticket uses a new connection, because many printers accept only one connection and a till may share the printer.
+ *
    * @param closeMax how long to wait for the printer to close its end
    */
   record Network(HostPort address, Duration closeMax) implements PrinterPort {
@@ -106,7 +108,9 @@ public interface PrinterPort {
     }
   }
 
-  /** A device or a file. */
+  /**
+ * A printer device, or a file that tickets are written to.
+ */
   record Local(Path path) implements PrinterPort {
     @Override
     public void send(byte[] ticket) throws IOException {

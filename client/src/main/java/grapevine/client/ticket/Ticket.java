@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is printed of an order: large and without the dishes' prices for the kitchen, with them for
- * the bag. One object makes all tickets of a desk, on one thread at a time.
+ * Lays out an order's printed tickets. The kitchen ticket has large text and no dish prices; the bag ticket has prices. One instance makes all tickets of a live view, on one thread at a time.
  */
 public final class Ticket {
   private final Paper roll;

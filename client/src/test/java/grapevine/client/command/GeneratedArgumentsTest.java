@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What people write behind commands is understood, or refused with a message for them. */
+/**
+ * Any generated command argument is either accepted or rejected with a readable message.
+ */
 class GeneratedArgumentsTest {
   private static final int ROUNDS = 1_500;
   private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);

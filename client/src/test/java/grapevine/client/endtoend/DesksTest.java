@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the terminal shows kitchens and couriers of a real cluster. */
+/**
+ * The live views of kitchens and couriers, against a real cluster.
+ */
 class DesksTest {
   private static final String PASSWORD = "correct horse";
   private static final String DURHAM = "DH1 3LE";

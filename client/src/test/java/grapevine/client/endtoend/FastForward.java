@@ -11,7 +11,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A real scheduler whose clock a test can put forward. Its executors keep their real pace. */
+/**
+ * A real scheduler whose clock a test can advance. Its executors still run in real time.
+ */
 final class FastForward implements Scheduler, HostClock {
   private final Scheduler real;
   private final Supplier<Duration> lead;

@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds data that an earlier answer had and a later one lacks. New fields are not a loss, nor are
- * new items after the old ones.
+ * Finds data that is in an earlier response but missing from a later one. New fields and appended items are not losses.
  */
 final class Losses {
   /** Fields that depend on the time of day or on the state of the cluster. */

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Ten bugs that other systems had with payments. Each names its issue on GitHub. */
+/**
+ * Regression tests for ten payment bugs that other systems had. Each test cites its GitHub issue.
+ */
 class OthersBugsTest {
   @Nested
   class WithoutSecret {

@@ -8,9 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings with which a stall of the machine only delays a call. With the shipped ones, half a
- * second can cost an order its second disk, or get it refused. Timeouts that only cause another try
- * stay as they are, so a lost replica manager is replaced as quickly as ever.
+ * Settings with long timeouts, so that a stalled test machine only delays a call. With the default settings, a stall of half a second can leave an order on one disk or get it rejected. Timeouts that only cause a retry are unchanged, so fail-over is as fast as usual.
  */
 final class Patient {
   /** Less than the time after which a front end closes an idle connection. */

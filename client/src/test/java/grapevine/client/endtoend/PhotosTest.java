@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An owner's photos outlive disks, members and the cluster itself. */
+/**
+ * Photos survive the loss of a disk, a member or the whole cluster.
+ */
 class PhotosTest {
   private static final String BURGER = "/v1/restaurants/dh1-3le-burger";
   private static final List<String> MEMBERS = List.of("rm1", "rm2", "rm3");

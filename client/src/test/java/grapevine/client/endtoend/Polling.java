@@ -4,7 +4,9 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Waits for what real sockets, disks and processes do in their own time. */
+/**
+ * Polls for conditions that depend on real sockets, disks and processes.
+ */
 final class Polling {
   /** Only a broken product uses this up. It is no check of speed. */
   static final Duration PATIENCE = Duration.ofMinutes(1);

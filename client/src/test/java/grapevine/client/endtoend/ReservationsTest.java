@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real replica managers give portions back by themselves, but only when all know why. */
+/**
+ * Real replica managers release reserved portions automatically, but only when all of them know the reason.
+ */
 class ReservationsTest {
   @TempDir static Path folder;
 

@@ -26,9 +26,7 @@ import okhttp3.MediaType;
 import okhttp3.RequestBody;
 
 /**
- * A user whose data was stored by an old release, with the answers that the user got then. Uses
- * plain paths and JSON, like a program written for that release. {@link Customer} does not do,
- * because it changes with the client.
+ * A user whose data was stored by an old release, with the responses that the user received at the time. It uses plain paths and JSON, like a program written for that release. {@link Customer} is unsuitable, because it changes with the client.
  */
 final class Resident {
 

@@ -14,8 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Stands between the members and a mail server. It holds the first mail up before the dot that ends
- * it, and says who was sending it.
+ * A proxy between the members and a mail server. It stalls the first mail just before its final dot, and reports which member was sending it.
  */
 final class SmtpRelay implements Closeable {
   private final int serverPort;

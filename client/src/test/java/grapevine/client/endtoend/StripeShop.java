@@ -36,8 +36,7 @@ import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 
 /**
- * The demo's restaurant with the real outbox, Stripe's library and the stand-in, all in the front
- * end's virtual time. The stand-in's events wait here until the test delivers them.
+ * A demo restaurant with the real outbox, Stripe's library and the Stripe stand-in, all in the front end's virtual time. The stand-in's events are queued until the test delivers them.
  */
 final class StripeShop implements AutoCloseable {
   static final long PENCE = 2035;

@@ -6,7 +6,9 @@ import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Times are said as in London, whatever the time zone of the machine. */
+/**
+ * Times are shown in London time, whatever the machine's time zone.
+ */
 class LondonTimeTest {
   @ParameterizedTest
   @CsvSource({

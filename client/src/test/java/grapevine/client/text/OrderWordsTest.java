@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the terminal says of orders and restaurants is true, and in a person's words. */
+/**
+ * The terminal describes orders and restaurants accurately and in everyday words.
+ */
 class OrderWordsTest {
   private static final PrintStream NOWHERE =
       new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);

@@ -16,13 +16,13 @@ import picocli.CommandLine.Option;
 final class PayOption {
   @Option(
       names = "--pay",
-      paramLabel = "WAY",
+      paramLabel = "METHOD",
       description = "Payment method: " + PayWord.ALL + ". Default: at the door.")
-  private String way;
+  private String typed;
 
   /** Null if none is given. */
   PaymentMethod method() {
-    return way == null ? null : method("--pay", way);
+    return typed == null ? null : method("--pay", typed);
   }
 
   static PaymentMethod method(String argument, String typed) {

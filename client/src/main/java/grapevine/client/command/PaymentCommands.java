@@ -30,12 +30,12 @@ final class PaymentCommands {
       @Parameters(
               index = "1",
               arity = "0..1",
-              paramLabel = "WAY",
+              paramLabel = "METHOD",
               defaultValue = "online",
               description = PayWord.ALL + ". Default: online.")
-          String way,
+          String typed,
       @Mixin ApiWrite call) {
-    PaymentMethod method = PayOption.method("WAY", way);
+    PaymentMethod method = PayOption.method("METHOD", typed);
     if (method == PaymentMethod.ONLINE) {
       call.run(
           api -> PayOption.whenPaid(api, call.screen(), api.send(Requests.order(order.id()))),
@@ -90,17 +90,17 @@ final class PaymentCommands {
         "List every method that you accept, including cash or card."
       })
   static void payments(
-      @Option(names = "--take", paramLabel = "WAY", split = ",", description = PayWord.ALL + ".")
-          List<String> ways,
+      @Option(names = "--take", paramLabel = "METHOD", split = ",", description = PayWord.ALL + ".")
+          List<String> methods,
       @Mixin RestaurantSetting setting) {
     setting.showOrChange(
         "payments",
         now ->
-            Optional.ofNullable(ways)
+            Optional.ofNullable(methods)
                 .map(
                     all ->
                         all.stream()
-                            .map(way -> PayOption.method("--take", way))
+                            .map(typed -> PayOption.method("--take", typed))
                             .distinct()
                             .toList())
                 .map(methods -> Codec.write("methods", methods)),

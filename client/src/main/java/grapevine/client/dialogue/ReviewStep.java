@@ -93,7 +93,7 @@ record ReviewStep(Conversation conversation) {
     screen.heading("Review: " + service + draft.restaurant.name());
     QuoteText.lines(screen, draft.quote).forEach(screen::line);
     if (draft.paymentMethod != null) {
-      screen.line("You pay " + PaymentText.way(draft.paymentMethod.name()) + ".");
+      screen.line("You pay " + PaymentText.methodText(draft.paymentMethod.name()) + ".");
     }
     QuoteText.arrival(draft.quote).ifPresent(screen::line);
     QuoteText.issues(screen, draft.quote).forEach(screen::line);

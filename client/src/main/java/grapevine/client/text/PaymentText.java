@@ -14,7 +14,7 @@ public final class PaymentText {
   private PaymentText() {}
 
   /** As in "in cash". An empty or unknown method is paid at the door. */
-  public static String way(String method) {
+  public static String methodText(String method) {
     return switch (method) {
       case "CASH" -> "in cash";
       case "CARD_AT_DOOR" -> "by card at the door";
@@ -39,7 +39,7 @@ public final class PaymentText {
   /** An order that has lost its online payment still has that method. */
   private static String atDoor(Order order) {
     String method = order.payment() == null ? "" : order.payment().method();
-    return way(method.equals("ONLINE") ? "" : method);
+    return methodText(method.equals("ONLINE") ? "" : method);
   }
 
   /** What stands below the bill of an order. */
@@ -77,17 +77,17 @@ public final class PaymentText {
   }
 
   public static List<String> ofRestaurant(Screen screen, Answer answer) {
-    PaymentMethods ways = answer.as(PaymentMethods.class);
+    PaymentMethods accepted = answer.as(PaymentMethods.class);
     List<String> lines = new ArrayList<>();
     lines.addAll(
         screen.wrap(
-            ways.methods().isEmpty()
+            accepted.methods().isEmpty()
                 ? "No payment methods are set. Customers pay at the door."
                 : "Customers pay "
-                    + String.join(" or ", ways.methods().stream().map(PaymentText::way).toList())
+                    + String.join(" or ", accepted.methods().stream().map(PaymentText::methodText).toList())
                     + "."));
-    if (!ways.onlinePossible()) {
-      lines.addAll(screen.wrap("Online payment is currently unavailable. " + ways.whyNotOnline()));
+    if (!accepted.onlinePossible()) {
+      lines.addAll(screen.wrap("Online payment is currently unavailable. " + accepted.whyNotOnline()));
     }
     return lines;
   }

@@ -105,7 +105,7 @@ public final class TakingsText {
       String way =
           part.way().equals("AT_DOOR")
               ? "at the door, method unknown"
-              : PaymentText.way(part.way());
+              : PaymentText.methodText(part.way());
       lines.add(screen.bill(part.orders() + " " + way, screen.money(part.totalPence())));
     }
     QuoteText.addAmount(lines, screen, "Refunded to cards", -paid.toCardsPence());

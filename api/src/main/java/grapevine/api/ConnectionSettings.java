@@ -2,7 +2,7 @@ package grapevine.api;
 
 import grapevine.api.internal.CurrentSession;
 import grapevine.api.internal.FrontEndUrl;
-import grapevine.api.internal.FrontEnds;
+import grapevine.api.internal.FrontEndFailover;
 import grapevine.api.internal.SessionFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,23 +105,23 @@ public final class ConnectionSettings {
   }
 
   /** Reads the session file, if there is one. */
-  FrontEnds open() {
+  FrontEndFailover open() {
     Set<String> urls = frontEnds.stream().map(HttpUrl::toString).collect(Collectors.toSet());
     CurrentSession session =
         sessionFile == null ? new CurrentSession() : new SessionFile(sessionFile, urls, notices);
-    return new FrontEnds(
+    return new FrontEndFailover(
         frontEnds,
         session,
         timeout,
         notices,
         trace == null ? loggedTrace() : trace,
-        FrontEnds.Pause.SLEEPING);
+        FrontEndFailover.Pause.SLEEPING);
   }
 
   /** A trace costs the front end time, so it is asked for only if somebody reads it. */
   private static Consumer<String> loggedTrace() {
     return Grapevine.LOGGER.isLoggable(System.Logger.Level.DEBUG)
         ? line -> Grapevine.LOGGER.log(System.Logger.Level.DEBUG, line)
-        : FrontEnds.SILENT;
+        : FrontEndFailover.SILENT;
   }
 }

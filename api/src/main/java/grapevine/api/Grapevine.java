@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
-import grapevine.api.internal.FrontEnds;
+import grapevine.api.internal.FrontEndFailover;
 import grapevine.api.internal.LiveStream;
 import grapevine.api.internal.RequestFailed;
-import grapevine.api.internal.Watch;
+import grapevine.api.internal.WatchTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ import okhttp3.HttpUrl;
 public final class Grapevine implements AutoCloseable {
   static final System.Logger LOGGER = System.getLogger("grapevine.api");
 
-  private final FrontEnds frontEnds;
+  private final FrontEndFailover frontEnds;
   private final List<LiveStream> streams = new ArrayList<>();
   private final Set<Search<Order>> searches = ConcurrentHashMap.newKeySet();
   private boolean isClosed;
@@ -169,7 +169,7 @@ public final class Grapevine implements AutoCloseable {
 
   /** Calls the watcher with an order now and after every change. */
   public Subscription follow(String orderId, Watcher<Order> watcher) {
-    return watch(watcher, Watch.order(orderId, now -> watcher.changed(new Order(now))));
+    return watch(watcher, WatchTarget.order(orderId, now -> watcher.changed(new Order(now))));
   }
 
   /**
@@ -218,7 +218,7 @@ public final class Grapevine implements AutoCloseable {
    * @param claimed gets the courier's own deliveries
    */
   public Subscription followDeliveries(Watcher<List<Order>> offers, Watcher<List<Order>> claimed) {
-    return watch(offers, Watch.offers(pagesTo(offers)), Watch.claimed(pagesTo(claimed)));
+    return watch(offers, WatchTarget.offers(pagesTo(offers)), WatchTarget.claimed(pagesTo(claimed)));
   }
 
   /** The same with only the offers near a postcode, the nearest first. Needs feature level 6. */
@@ -229,8 +229,8 @@ public final class Grapevine implements AutoCloseable {
       Watcher<List<Order>> claimed) {
     return watch(
         offers,
-        Watch.offers(postcode, withinMetres, pagesTo(offers)),
-        Watch.claimed(pagesTo(claimed)));
+        WatchTarget.offers(postcode, withinMetres, pagesTo(offers)),
+        WatchTarget.claimed(pagesTo(claimed)));
   }
 
   /**
@@ -242,7 +242,7 @@ public final class Grapevine implements AutoCloseable {
   public Subscription followDeliveriesIn(
       String districts, Watcher<List<Order>> offers, Watcher<List<Order>> claimed) {
     return watch(
-        offers, Watch.offersIn(districts, pagesTo(offers)), Watch.claimed(pagesTo(claimed)));
+        offers, WatchTarget.offersIn(districts, pagesTo(offers)), WatchTarget.claimed(pagesTo(claimed)));
   }
 
   /** The kitchen of a restaurant, for its owner. */
@@ -387,7 +387,7 @@ public final class Grapevine implements AutoCloseable {
   }
 
   /** Opens one stream for these watches, and tells the watcher if it ends. */
-  Subscription watch(Watcher<?> watcher, Watch... watches) {
+  Subscription watch(Watcher<?> watcher, WatchTarget... watches) {
     return subscribe(() -> frontEnds.watch(List.of(watches), endOf(watcher)));
   }
 
@@ -397,7 +397,7 @@ public final class Grapevine implements AutoCloseable {
   static Consumer<JsonNode> pagesTo(Watcher<List<Order>> watcher) {
     AtomicBoolean wasCut = new AtomicBoolean();
     return page -> {
-      boolean isCut = Watch.isCut(page);
+      boolean isCut = WatchTarget.isCut(page);
       if (wasCut.getAndSet(isCut) != isCut) {
         watcher.cut(isCut);
       }

@@ -3,7 +3,7 @@ package grapevine.api;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Call;
-import grapevine.api.internal.Watch;
+import grapevine.api.internal.WatchTarget;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ public final class Kitchen {
    * that leaves some out.
    */
   public Subscription follow(Watcher<List<Order>> watcher) {
-    return grapevine.watch(watcher, Watch.orders(restaurantId, Grapevine.pagesTo(watcher)));
+    return grapevine.watch(watcher, WatchTarget.orders(restaurantId, Grapevine.pagesTo(watcher)));
   }
 
   /**
@@ -47,8 +47,8 @@ public final class Kitchen {
   public Subscription follow(Watcher<List<Order>> open, Watcher<List<Order>> later) {
     return grapevine.watch(
         open,
-        Watch.orders(restaurantId, Grapevine.pagesTo(open)),
-        Watch.later(restaurantId, Grapevine.pagesTo(later)));
+        WatchTarget.orders(restaurantId, Grapevine.pagesTo(open)),
+        WatchTarget.later(restaurantId, Grapevine.pagesTo(later)));
   }
 
   /** Tells the customer that the kitchen will cook the order. */

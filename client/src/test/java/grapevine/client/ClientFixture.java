@@ -5,7 +5,7 @@ import grapevine.client.command.RootCommand;
 import grapevine.client.command.UserTerminal;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.request.Connection;
-import grapevine.client.request.WaitDisplay;
+import grapevine.client.request.WaitIndicator;
 import grapevine.client.text.Screen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -97,7 +97,7 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
   Connection connect() {
     return new Connection(
         ConnectionSettings.of(url(first)).withTimeout(PATIENCE),
-        new WaitDisplay(System.err, false));
+        new WaitIndicator(System.err, false));
   }
 
   int runFirst(String... args) {
@@ -160,7 +160,7 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
             false,
             screen,
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnds, "HOME", folder.get().toString()),
-            new WaitDisplay(screen.err(), false));
+            new WaitIndicator(screen.err(), false));
     int exitCode = RootCommand.run(terminal, all.toArray(String[]::new));
     out = outBytes.toString(StandardCharsets.UTF_8);
     err = errBytes.toString(StandardCharsets.UTF_8);

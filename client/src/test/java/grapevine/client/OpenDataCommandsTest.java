@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.admin.ReplicaAdmin;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.text.ClusterText;
 import grapevine.client.text.Screen;
 import grapevine.common.security.ClusterKey;
@@ -61,7 +61,7 @@ class OpenDataCommandsTest {
     ClusterKey key = ClusterKey.of("00112233445566778899aabbccddeeff");
     client.first.enqueue(json(200, PROVIDERS).build());
     URI url = URI.create(ClientFixture.url(client.first));
-    Answer answer =
+    ApiResponse answer =
         new ReplicaAdmin(ClusterTls.plain(key), Duration.ofSeconds(10)).get(url, "/providers");
     var request = client.first.takeRequest();
     assertThat(request.getTarget()).isEqualTo("/providers");

@@ -3,7 +3,7 @@ package grapevine.client;
 import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Order;
 import grapevine.client.text.OrderText;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ class OrdersForLaterCommandsTest {
         """
         {"lines":[{"quantity":2,"name":"Pie","note":"no\\nonions"},{"quantity":0,"name":"Rice"},
          {"quantity":1,"name":"Tea"}]}""";
-    assertThat(OrderText.dishes(Codec.read(lines, Order.class)))
+    assertThat(OrderText.dishes(JsonCodec.read(lines, Order.class)))
         .isEqualTo("2 x Pie (no onions), 1 x Tea");
   }
 

@@ -42,7 +42,7 @@ public final class ClassArchives {
     ClassArchives archives = new ClassArchives(Path.of(arguments[0]));
     try {
       archives.make(Stream.of(arguments).skip(1).map(Path::of).toList());
-    } catch (IOException | Failure e) {
+    } catch (IOException | LauncherException e) {
       System.err.println("no class archives: " + e.getMessage());
     } finally {
       archives.processes.forEach(process -> process.destroyForcibly().onExit().join());
@@ -72,12 +72,12 @@ public final class ClassArchives {
 
   /** Places a real order, from the terminal to the disk, while each JVM lists what it loads. */
   private void learnClasses() throws IOException {
-    Path key = Files.writeString(Files.createTempFile(work, "key", ""), Start.newKey());
-    List<Object> common = List.of("--listen", Settings.HOST + ":0", "--cluster-key", key);
+    Path key = Files.writeString(Files.createTempFile(work, "key", ""), StartCommand.newKey());
+    List<Object> common = List.of("--listen", ClusterConfig.HOST + ":0", "--cluster-key", key);
     String replica = serve("replica", "--name", "rm1", "--data", work.resolve("rm1"), common);
     String frontEnd =
         "http://" + serve("frontend", "--name", "fe1", "--replicas", "rm1=" + replica, common);
-    await("frontend", () -> Http.get(frontEnd + "/readyz").isPresent());
+    await("frontend", () -> LocalHttp.get(frontEnd + "/readyz").isPresent());
     Path typed = Files.writeString(work.resolve("typed"), TYPED);
     // It does not matter whether the order succeeds.
     Process client =
@@ -160,7 +160,7 @@ public final class ClassArchives {
   private void await(String part, BooleanSupplier isDone) {
     for (Stopwatch waited = new Stopwatch(); !isDone.getAsBoolean(); Signals.pause()) {
       if (Signals.hasArrived()) {
-        throw new Failure("stopped before they were finished");
+        throw new LauncherException("stopped before they were finished");
       }
       if (waited.seconds() >= STEP_SECONDS_MAX) {
         throw failure(part);
@@ -168,8 +168,8 @@ public final class ClassArchives {
     }
   }
 
-  private Failure failure(String part) {
-    return new Failure(log(part).lines().reduce(part + " failed", (earlier, last) -> last));
+  private LauncherException failure(String part) {
+    return new LauncherException(log(part).lines().reduce(part + " failed", (earlier, last) -> last));
   }
 
   private String log(String part) {

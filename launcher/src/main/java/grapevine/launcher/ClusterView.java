@@ -23,7 +23,7 @@ final class ClusterView {
 
   /** Has no replica managers if the front end does not answer. */
   static ClusterView at(String frontEnd) {
-    return new ClusterView(Http.get(frontEnd + "/v1/cluster").orElse(""));
+    return new ClusterView(LocalHttp.get(frontEnd + "/v1/cluster").orElse(""));
   }
 
   Set<String> names() {

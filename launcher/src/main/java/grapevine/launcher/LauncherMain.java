@@ -15,11 +15,11 @@ public final class LauncherMain {
     Installation installation = Installation.fromProperties();
     int code = 1;
     try {
-      code = run(installation, new Options(installation.workingDirectory(), arguments));
-    } catch (Failure failure) {
+      code = run(installation, new LauncherOptions(installation.workingDirectory(), arguments));
+    } catch (LauncherException failure) {
       code = failure.exitCode;
       if (failure.getMessage() != null) {
-        String help = code == Failure.USAGE ? "; see " + installation.launcher() + " --help" : "";
+        String help = code == LauncherException.USAGE ? "; see " + installation.launcher() + " --help" : "";
         installation.complain(failure.getMessage() + help);
       }
     } catch (IOException | InvalidPathException e) {
@@ -28,30 +28,30 @@ public final class LauncherMain {
     Signals.exit(code);
   }
 
-  private static int run(Installation installation, Options options) throws IOException {
+  private static int run(Installation installation, LauncherOptions options) throws IOException {
     if (options.mode.equals("help")) {
       printHelp(installation);
       return 0;
     }
     String data = Objects.requireNonNullElse(options.data, installation.defaultData());
     if (data.isEmpty()) {
-      throw new Failure("there is no home directory for the data; choose a directory with --data");
+      throw new LauncherException("there is no home directory for the data; choose a directory with --data");
     }
-    Cluster cluster = new Cluster(installation, data);
+    LocalCluster cluster = new LocalCluster(installation, data);
     if (options.isStart()) {
-      return new Start(cluster, options).run();
+      return new StartCommand(cluster, options).run();
     }
     if (!cluster.exists()) {
-      throw new Failure(data + " is not a Grapevine data directory; choose one with --data");
+      throw new LauncherException(data + " is not a Grapevine data directory; choose one with --data");
     }
     switch (options.mode) {
-      case "status" -> Status.print(cluster, options.isJson);
+      case "status" -> ProcessStatus.print(cluster, options.isJson);
       case "set-up" -> new SetUpLink(cluster).print();
       case "stop" -> stop(cluster);
-      case "upgrade" -> new Upgrade(cluster, options.release).run();
-      case "add-replica" -> new Members(cluster).addReplica();
-      case "add-frontend" -> new Members(cluster).addFrontEnd();
-      default -> new Members(cluster).retire(options.retiring);
+      case "upgrade" -> new RollingUpgrade(cluster, options.release).run();
+      case "add-replica" -> new MembershipCommands(cluster).addReplica();
+      case "add-frontend" -> new MembershipCommands(cluster).addFrontEnd();
+      default -> new MembershipCommands(cluster).retire(options.retiring);
     }
     return 0;
   }
@@ -59,7 +59,7 @@ public final class LauncherMain {
   /**
    * Front ends get their signal first, so that they do not see their replica managers disappear.
    */
-  private static void stop(Cluster cluster) throws IOException {
+  private static void stop(LocalCluster cluster) throws IOException {
     List<String> known = cluster.processes.known();
     List<String> running = cluster.processes.running(known);
     cluster.stop(known);

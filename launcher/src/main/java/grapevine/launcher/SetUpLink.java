@@ -10,7 +10,7 @@ import java.util.UUID;
 /**
  * Fetches the one-time link for setting up a new cluster in the browser. The first person to open the link becomes the operator, so it is only shown to the user and never saved.
  */
-record SetUpLink(Cluster cluster) {
+record SetUpLink(LocalCluster cluster) {
   private static final Path OUTPUT = Path.of("/dev/fd/1");
 
   /** After a start, which does not fail for want of a link. */
@@ -32,8 +32,8 @@ record SetUpLink(Cluster cluster) {
 
   /** For {@code --set-up}: only the link. */
   void print() throws IOException {
-    Failure silent =
-        new Failure(
+    LauncherException silent =
+        new LauncherException(
             "the cluster is not responding; start the missing processes: " + cluster.command("--detach"));
     String frontEnd =
         cluster.settings.frontEnds().stream()
@@ -41,7 +41,7 @@ record SetUpLink(Cluster cluster) {
             .findFirst()
             .orElseThrow(() -> silent);
     if (!isNeeded(frontEnd).orElseThrow(() -> silent)) {
-      throw new Failure(
+      throw new LauncherException(
           "this cluster is already set up; operators log in at %s/office"
               .formatted(cluster.settings.publicUrl(frontEnd)));
     }
@@ -50,7 +50,7 @@ record SetUpLink(Cluster cluster) {
 
   /** Empty if the cluster does not say. */
   private Optional<Boolean> isNeeded(String frontEnd) {
-    return Http.get(cluster.settings.url(frontEnd) + "/v1/settings", Http.PATIENT_MILLIS, Map.of())
+    return LocalHttp.get(cluster.settings.url(frontEnd) + "/v1/settings", LocalHttp.PATIENT_MILLIS, Map.of())
         .map(settings -> settings.contains("\"needsSetUp\":true"));
   }
 
@@ -58,10 +58,10 @@ record SetUpLink(Cluster cluster) {
     String credential;
     try {
       credential = Shell.output(cluster.grapevine("credential", "--cluster-key", cluster.key()));
-    } catch (Failure reported) {
+    } catch (LauncherException reported) {
       return Optional.empty();
     }
-    return Http.post(
+    return LocalHttp.post(
             cluster.settings.url(frontEnd) + "/v1/links",
             "{\"purpose\":\"SET_UP\"}",
             Map.of(

@@ -52,7 +52,7 @@ final class Shell {
 
   private static void requireZero(int exitCode) {
     if (exitCode != 0) {
-      throw new Failure(exitCode, null);
+      throw new LauncherException(exitCode, null);
     }
   }
 

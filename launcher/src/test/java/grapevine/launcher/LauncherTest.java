@@ -38,7 +38,7 @@ class LauncherTest {
             .filter(
                 base ->
                     IntStream.of(0, 1, 99, 100, 101, 102)
-                        .noneMatch(n -> Http.isListening(base + n)))
+                        .noneMatch(n -> LocalHttp.isListening(base + n)))
             .findFirst()
             .orElseThrow();
   }

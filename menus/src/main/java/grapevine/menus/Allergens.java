@@ -35,7 +35,7 @@ final class Allergens {
 
   /** Null when they are not stated; empty only when the file says that there are none. */
   static List<String> read(String text) {
-    List<String> entries = Words.entries(text, SEPARATORS);
+    List<String> entries = CellListSplitter.entries(text, SEPARATORS);
     if (entries.equals(List.of("none"))) {
       return List.of();
     }
@@ -53,25 +53,25 @@ final class Allergens {
   }
 
   /** The same, and the findings get a list that was not understood. */
-  static List<String> read(String text, Findings findings, String where, Integer row) {
+  static List<String> read(String text, ImportCollector findings, String where, Integer row) {
     List<String> allergens = read(text);
-    if (allergens == null && Texts.plain(text) != null) {
-      findings.unreadAllergens(where, Texts.plain(text), whyUnread(text), row);
+    if (allergens == null && MenuTextCleaner.plain(text) != null) {
+      findings.unreadAllergens(where, MenuTextCleaner.plain(text), whyUnread(text), row);
     }
     return allergens;
   }
 
   /** Of the field that a dish or a choice has in JSON. */
-  static List<String> read(JsonNode list, Findings findings, String owner) {
-    return read(Fields.joined(list), findings, "Allergens of " + owner, null);
+  static List<String> read(JsonNode list, ImportCollector findings, String owner) {
+    return read(LenientJson.joined(list), findings, "Allergens of " + owner, null);
   }
 
   /** Of a list that {@link #read} does not understand. */
   static String whyUnread(String text) {
-    return Words.entries(text, SEPARATORS).stream()
+    return CellListSplitter.entries(text, SEPARATORS).stream()
         .filter(entry -> named(withoutIntroduction(entry)) == null)
         .findFirst()
-        .map(entry -> "\"" + Texts.shown(entry) + "\" is not one of the 14 allergens")
+        .map(entry -> "\"" + MenuTextCleaner.shown(entry) + "\" is not one of the 14 allergens")
         .orElse("it names no allergen");
   }
 

@@ -21,15 +21,15 @@ final class Columns {
   /** Of the names that were asked for, because each row asks again; -1 for missing ones. */
   private final Map<String, Integer> places = new HashMap<>();
 
-  private final Map<Integer, Use> uses = new HashMap<>();
-  private final Map<Use, List<Integer>> byUse = new EnumMap<>(Use.class);
-  private final Set<Use> chosen = new HashSet<>();
+  private final Map<Integer, ColumnRole> uses = new HashMap<>();
+  private final Map<ColumnRole, List<Integer>> byUse = new EnumMap<>(ColumnRole.class);
+  private final Set<ColumnRole> chosen = new HashSet<>();
   private final Set<Integer> guessed = new HashSet<>();
 
   /**
    * @param row null for a table without column names
    */
-  Columns(Row row) {
+  Columns(TableRow row) {
     for (int column = 0; row != null && column < row.cells().size(); column++) {
       names.add(ColumnName.of(row.text(column)));
     }
@@ -80,8 +80,8 @@ final class Columns {
   }
 
   /** False if a column is not there, or is chosen twice. */
-  boolean choose(Corrections corrections, int width) {
-    for (Map.Entry<Use, List<String>> choice : corrections.columns().entrySet()) {
+  boolean choose(ImportOverrides corrections, int width) {
+    for (Map.Entry<ColumnRole, List<String>> choice : corrections.columns().entrySet()) {
       for (String wanted : choice.getValue()) {
         int column = find(wanted, width);
         if (column < 0 || isTaken(column)) {
@@ -125,18 +125,18 @@ final class Columns {
   }
 
   /** Does nothing for -1, for a column that is taken, or where the owner has chosen. */
-  void take(int column, Use use) {
+  void take(int column, ColumnRole use) {
     if (column >= 0
         && !isTaken(column)
         && !isChosen(use)
-        && all(use).size() < Limits.COLUMNS_A_USE) {
+        && all(use).size() < ImportLimits.COLUMNS_A_USE) {
       uses.put(column, use);
       byUse.computeIfAbsent(use, any -> new ArrayList<>()).add(column);
     }
   }
 
   /** Like {@link #take}, where the column's name leaves a doubt. */
-  void guess(int column, Use use) {
+  void guess(int column, ColumnRole use) {
     if (column >= 0 && !isTaken(column) && !isChosen(use)) {
       take(column, use);
       guessed.add(column);
@@ -147,28 +147,28 @@ final class Columns {
     return uses.containsKey(column);
   }
 
-  boolean isChosen(Use use) {
+  boolean isChosen(ColumnRole use) {
     return chosen.contains(use);
   }
 
   /** Whether the column may serve this use: the owner has not chosen it for another. */
-  boolean isFreeFor(int column, Use use) {
+  boolean isFreeFor(int column, ColumnRole use) {
     return uses.get(column) == use || !chosen.contains(uses.get(column));
   }
 
   /**
    * Whether there is still no column for this use, and the owner has not said that there is none.
    */
-  boolean lack(Use use) {
+  boolean lack(ColumnRole use) {
     return !isChosen(use) && all(use).isEmpty();
   }
 
-  List<Integer> all(Use use) {
+  List<Integer> all(ColumnRole use) {
     return byUse.getOrDefault(use, List.of());
   }
 
   /** The first column of this use, or -1. */
-  int of(Use use) {
+  int of(ColumnRole use) {
     return all(use).isEmpty() ? -1 : all(use).get(0);
   }
 
@@ -177,12 +177,12 @@ final class Columns {
     return name(column).written() == null ? "Column " + letter(column) : name(column).written();
   }
 
-  Reading.Column described(int column, String example) {
-    return new Reading.Column(
+  ImportReport.Column described(int column, String example) {
+    return new ImportReport.Column(
         column + 1,
         letter(column),
-        Texts.shown(name(column).written()),
-        Texts.shown(example),
+        MenuTextCleaner.shown(name(column).written()),
+        MenuTextCleaner.shown(example),
         uses.get(column),
         isTaken(column) && guessed.contains(column));
   }

@@ -17,7 +17,7 @@ public final class CsvFile {
   }
 
   public void add(List<String> cells) {
-    addLine(cells.stream().map(FormulaGuard::guarded).toList());
+    addLine(cells.stream().map(CsvFormulaGuard::guarded).toList());
   }
 
   private void addLine(List<String> cells) {

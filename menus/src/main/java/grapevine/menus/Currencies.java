@@ -105,14 +105,14 @@ final class Currencies {
 
   /** Of a cell or field that is there for the currency. Whatever is not the pound is another. */
   static String stated(String value) {
-    String text = Texts.plain(value);
+    String text = MenuTextCleaner.plain(value);
     boolean isPounds =
         text == null
             || POUNDS.contains(
                 Normalizer.normalize(text, Normalizer.Form.NFKC)
                     .toLowerCase(Locale.ROOT)
                     .replaceAll("[\\s().]", ""));
-    return isPounds ? null : Texts.shown(text);
+    return isPounds ? null : MenuTextCleaner.shown(text);
   }
 
   /** Of a title or a note such as "All prices in euros". "Euro Café" states nothing. */
@@ -152,7 +152,7 @@ final class Currencies {
     if (!isNameOfField(name)) {
       return null;
     }
-    return value.isObject() ? named(value.toString()) : stated(Fields.raw(value));
+    return value.isObject() ? named(value.toString()) : stated(LenientJson.raw(value));
   }
 
   static boolean isNameOfField(String name) {

@@ -1,6 +1,6 @@
 package grapevine.menus;
 
-import grapevine.menus.Reading.Kind;
+import grapevine.menus.ImportReport.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -47,12 +47,12 @@ final class Diets {
   private Diets() {}
 
   /** Of a cell or field for diets. The findings get what was not understood. */
-  static List<String> read(String text, Findings findings, String where, Integer row) {
+  static List<String> read(String text, ImportCollector findings, String where, Integer row) {
     return read(text, LETTERS, findings, where, row);
   }
 
   static List<String> read(
-      String text, Map<String, String> letters, Findings findings, String where, Integer row) {
+      String text, Map<String, String> letters, ImportCollector findings, String where, Integer row) {
     Stated stated = read(text, letters);
     if (!stated.unread().isEmpty() && !stated.unread().equals(List.of("none"))) {
       findings.unused(Kind.VALUE, where + ": " + String.join(", ", stated.unread()), row);
@@ -65,7 +65,7 @@ final class Diets {
     Set<String> diets = new LinkedHashSet<>();
     List<String> unread = new ArrayList<>();
     String lines = text == null ? "" : text.replace('\n', ',').replace('_', ' ');
-    String plain = Objects.requireNonNullElse(Texts.plain(lines), "").toLowerCase(Locale.ROOT);
+    String plain = Objects.requireNonNullElse(MenuTextCleaner.plain(lines), "").toLowerCase(Locale.ROOT);
     for (String clause : plain.split("[;|•]", -1)) {
       List<String> groups =
           Arrays.stream(clause.split(",", -1))
@@ -75,14 +75,14 @@ final class Diets {
       boolean isDenied = false;
       for (int i = 0; i < groups.size(); i++) {
         String group = groups.get(i);
-        isDenied |= group.length() > Limits.SHOWN_CHARS || DENIAL.matcher(group).find();
+        isDenied |= group.length() > ImportLimits.SHOWN_CHARS || DENIAL.matcher(group).find();
         boolean isConditional =
             CONDITION.matcher(group).find()
                 || (i + 1 < groups.size() && ONLY_CONDITION.matcher(groups.get(i + 1)).matches());
         if (isDenied || isConditional) {
           unread.add(group);
         } else {
-          Words.entries(group, "/&+").forEach(entry -> entry(entry, letters, diets, unread));
+          CellListSplitter.entries(group, "/&+").forEach(entry -> entry(entry, letters, diets, unread));
         }
       }
     }
@@ -92,7 +92,7 @@ final class Diets {
   private static void entry(
       String entry, Map<String, String> letters, Set<String> diets, List<String> unread) {
     String listed = entry.startsWith("suitable for ") ? entry.substring(13) : entry;
-    List<String> words = Words.entries(listed, " ()[].-");
+    List<String> words = CellListSplitter.entries(listed, " ()[].-");
     if (!words.stream()
         .allMatch(word -> named(word, letters) != null || OTHER_LETTERS.contains(word))) {
       unread.add(entry);

@@ -43,7 +43,7 @@ final class HtmlText {
     int from = html.startsWith("</", start) ? start + 2 : start + 1;
     int end = endOfWord(html, from, LONGEST_TAG);
     if (end == html.length()
-        || (">/".indexOf(html.charAt(end)) < 0 && !Texts.isSpace(html.charAt(end)))) {
+        || (">/".indexOf(html.charAt(end)) < 0 && !MenuTextCleaner.isSpace(html.charAt(end)))) {
       return null;
     }
     String name = html.substring(from, end).toLowerCase(Locale.ROOT);

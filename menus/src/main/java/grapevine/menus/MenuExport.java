@@ -9,14 +9,14 @@ import java.util.List;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/** Writes menus as files that {@link MenuFile} reads back to the same dishes. */
+/** Writes menus as files that {@link MenuFileReader} reads back to the same dishes. */
 public final class MenuExport {
   private MenuExport() {}
 
   /** Safe to open in a spreadsheet. */
   public static byte[] csv(List<ImportedDish> dishes) {
-    CsvFile file = new CsvFile(OwnTable.COLUMNS);
-    OwnTable.rows(dishes).forEach(file::add);
+    CsvFile file = new CsvFile(GrapevineTableFormat.COLUMNS);
+    GrapevineTableFormat.rows(dishes).forEach(file::add);
     return file.bytes();
   }
 
@@ -28,11 +28,11 @@ public final class MenuExport {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (Workbook workbook = new Workbook(file, "Grapevine", null);
         Worksheet sheet = workbook.newWorksheet("Menu")) {
-      addRow(sheet, 0, OwnTable.COLUMNS);
-      sheet.range(0, 0, 0, OwnTable.COLUMNS.size() - 1).style().bold().set();
+      addRow(sheet, 0, GrapevineTableFormat.COLUMNS);
+      sheet.range(0, 0, 0, GrapevineTableFormat.COLUMNS.size() - 1).style().bold().set();
       sheet.freezePane(0, 1);
       int number = 1;
-      for (List<String> row : OwnTable.rows(dishes)) {
+      for (List<String> row : GrapevineTableFormat.rows(dishes)) {
         addRow(sheet, number++, row);
       }
     } catch (IOException e) {
@@ -47,11 +47,11 @@ public final class MenuExport {
       if (cell.isEmpty()) {
         continue;
       }
-      if (number > 0 && OwnTable.COLUMNS.get(column).endsWith("(£)")) {
+      if (number > 0 && GrapevineTableFormat.COLUMNS.get(column).endsWith("(£)")) {
         sheet.value(number, column, new BigDecimal(cell));
         sheet.style(number, column).format("0.00").set();
       } else {
-        sheet.inlineString(number, column, SheetText.escaped(cell));
+        sheet.inlineString(number, column, XlsxTextEscapes.escaped(cell));
         // Whoever changes "+ chips" must not get an error for a bad formula.
         sheet.style(number, column).format("@").set();
       }

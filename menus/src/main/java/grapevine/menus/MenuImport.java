@@ -11,16 +11,16 @@ import java.util.List;
  */
 @JsonInclude(Include.NON_NULL)
 public record MenuImport(
-    List<ImportedDish> dishes, List<Left> left, Refusal refused, Reading reading) {
-  public MenuImport(List<ImportedDish> dishes, List<Left> left) {
+    List<ImportedDish> dishes, List<SkippedRow> left, FileRejectionReason refused, ImportReport reading) {
+  public MenuImport(List<ImportedDish> dishes, List<SkippedRow> left) {
     this(dishes, left, null, null);
   }
 
-  public static MenuImport refused(Refusal reason) {
+  public static MenuImport refused(FileRejectionReason reason) {
     return new MenuImport(null, null, reason, null);
   }
 
-  MenuImport with(Reading other) {
+  MenuImport with(ImportReport other) {
     return new MenuImport(dishes, left, refused, other);
   }
 }

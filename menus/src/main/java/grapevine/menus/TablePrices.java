@@ -15,26 +15,26 @@ final class TablePrices {
   private record ColumnCurrency(String currency) {}
 
   private final Columns columns;
-  private final List<Row> rows;
-  private final Prices answer;
+  private final List<TableRow> rows;
+  private final PriceUnit answer;
 
   private final Map<Integer, ColumnCurrency> ofColumns = new HashMap<>();
   private String noted;
   private boolean isPoundNoted;
 
-  TablePrices(Columns columns, List<Row> above, List<Row> rows, Prices answer) {
+  TablePrices(Columns columns, List<TableRow> above, List<TableRow> rows, PriceUnit answer) {
     this.columns = columns;
     this.rows = rows;
     this.answer = answer;
-    for (int column = 0, width = Row.width(rows); column < width; column++) {
+    for (int column = 0, width = TableRow.width(rows); column < width; column++) {
       if (Currencies.isNameOfField(columns.name(column).bare())) {
-        columns.take(column, Use.CURRENCY);
+        columns.take(column, ColumnRole.CURRENCY);
       } else if (holdsCurrencies(column)) {
-        columns.guess(column, Use.CURRENCY);
+        columns.guess(column, ColumnRole.CURRENCY);
       }
     }
     above.forEach(row -> note(String.join(" ", row.cells())));
-    for (Row row : rows) {
+    for (TableRow row : rows) {
       String text = String.join(" ", row.cells()).toLowerCase(Locale.ROOT);
       if ((text.contains("price") || text.contains("currency")) && row.filled().size() == 1) {
         note(text);
@@ -55,25 +55,25 @@ final class TablePrices {
     isPoundNoted |= Currencies.showsPounds(text);
   }
 
-  Amount read(Row row, int column) {
-    Amount amount = Amount.read(row.cell(column));
-    if (amount.kind() == Amount.Kind.MISSING || amount.currency() != null) {
+  ParsedPrice read(TableRow row, int column) {
+    ParsedPrice amount = ParsedPrice.read(row.cell(column));
+    if (amount.kind() == ParsedPrice.Kind.MISSING || amount.currency() != null) {
       return amount;
     }
     if (column == columns.names().size() - 1
         && amount.needsUnit()
         && !amount.saysPounds()
         && row.cell(column + 1).matches("[0-9]{1,2}")) {
-      return Amount.UNCLEAR; // "4,50" without quotes, cut in two at its comma
+      return ParsedPrice.UNCLEAR; // "4,50" without quotes, cut in two at its comma
     }
-    for (int stated : columns.all(Use.CURRENCY)) {
+    for (int stated : columns.all(ColumnRole.CURRENCY)) {
       if (row.text(stated) != null) {
 
         String other = Currencies.stated(row.cell(stated));
         return amount.in(other == null ? columns.name(column).currency() : other);
       }
     }
-    return amount.kind() == Amount.Kind.POUNDS
+    return amount.kind() == ParsedPrice.Kind.POUNDS
         ? amount
         : amount.in(ofColumns.computeIfAbsent(column, this::ofColumn).currency());
   }
@@ -84,21 +84,21 @@ final class TablePrices {
       return new ColumnCurrency(name.currency());
     }
     // The prices beside a bare number are only a hint, so the owner's answer outweighs them.
-    return new ColumnCurrency(noted != null || answer != Prices.UNKNOWN ? noted : beside(column));
+    return new ColumnCurrency(noted != null || answer != PriceUnit.UNKNOWN ? noted : beside(column));
   }
 
   private String beside(int column) {
     String other = null;
-    for (Row row : rows) {
+    for (TableRow row : rows) {
       if (isPoundNoted || Currencies.showsPounds(row.cell(column))) {
         return null;
       }
-      Amount amount = Amount.read(row.cell(column));
+      ParsedPrice amount = ParsedPrice.read(row.cell(column));
       other = other == null ? amount.currency() : other;
-      if (other == null && amount.kind() == Amount.Kind.MISSING) {
+      if (other == null && amount.kind() == ParsedPrice.Kind.MISSING) {
         other = Currencies.named(row.cell(column)); // a column's name that we do not know
       }
-      for (int stated : columns.all(Use.CURRENCY)) {
+      for (int stated : columns.all(ColumnRole.CURRENCY)) {
         other = other == null ? Currencies.stated(row.cell(stated)) : other;
       }
     }

@@ -1,9 +1,9 @@
 package grapevine.menus;
 
-import static grapevine.menus.ReadFiles.columns;
-import static grapevine.menus.ReadFiles.dishes;
-import static grapevine.menus.ReadFiles.read;
-import static grapevine.menus.ReadFiles.unused;
+import static grapevine.menus.TestImports.columns;
+import static grapevine.menus.TestImports.dishes;
+import static grapevine.menus.TestImports.read;
+import static grapevine.menus.TestImports.unused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -132,12 +132,12 @@ class ColumnsTest {
   void a_refusal_has_the_columns_to_choose_from() {
     String file = "Dish,Tariff\nKipper,7.00";
 
-    assertThat(read(file).refused()).isEqualTo(Refusal.NO_PRICE_COLUMN);
+    assertThat(read(file).refused()).isEqualTo(FileRejectionReason.NO_PRICE_COLUMN);
     assertThat(read(file).reading().columns())
-        .extracting(Reading.Column::example)
+        .extracting(ImportReport.Column::example)
         .containsExactly("Kipper", "7.00");
-    assertThat(read(file, "price=Rate").refused()).isEqualTo(Refusal.NO_SUCH_COLUMN);
-    assertThat(read(file, "price=B", "name=B").refused()).isEqualTo(Refusal.NO_SUCH_COLUMN);
+    assertThat(read(file, "price=Rate").refused()).isEqualTo(FileRejectionReason.NO_SUCH_COLUMN);
+    assertThat(read(file, "price=B", "name=B").refused()).isEqualTo(FileRejectionReason.NO_SUCH_COLUMN);
     assertThat(dishes(read(file, "price=Tariff"))).containsExactly("Kipper 700");
   }
 
@@ -170,8 +170,8 @@ class ColumnsTest {
     assertThat(dishes(menu)).containsExactly("Stew 950");
     assertThat(menu.left())
         .containsExactly(
-            new Left(3, "Cod", Left.Reason.PRICE_UNCLEAR, null),
-            new Left(4, "Total", Left.Reason.NOT_A_DISH, null));
+            new SkippedRow(3, "Cod", SkippedRow.Reason.PRICE_UNCLEAR, null),
+            new SkippedRow(4, "Total", SkippedRow.Reason.NOT_A_DISH, null));
   }
 
   @ParameterizedTest
@@ -196,7 +196,7 @@ class ColumnsTest {
   void a_first_dish_without_a_price_is_not_taken_for_column_names() {
     assertThat(
             read("Our spring list\nCrab;Portion;ask us\nChop;Grilled;9.00\nCod;Fried;8.00").left())
-        .containsExactly(new Left(2, "Crab", Left.Reason.PRICE_MISSING, null));
+        .containsExactly(new SkippedRow(2, "Crab", SkippedRow.Reason.PRICE_MISSING, null));
   }
 
   @Test

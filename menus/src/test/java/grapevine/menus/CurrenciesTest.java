@@ -1,9 +1,9 @@
 package grapevine.menus;
 
-import static grapevine.menus.ReadFiles.dishes;
-import static grapevine.menus.ReadFiles.json;
-import static grapevine.menus.ReadFiles.read;
-import static grapevine.menus.ReadFiles.workbook;
+import static grapevine.menus.TestImports.dishes;
+import static grapevine.menus.TestImports.json;
+import static grapevine.menus.TestImports.read;
+import static grapevine.menus.TestImports.workbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -48,7 +48,7 @@ class CurrenciesTest {
         "{'currenciesAccepted': 'EUR', 'hasMenuItem': {'name': 'Tea', 'offers': {'price': 2.5}}}"
       })
   void a_file_in_another_currency_is_refused(String file) {
-    assertThat(json(file).refused()).isEqualTo(Refusal.OTHER_CURRENCY);
+    assertThat(json(file).refused()).isEqualTo(FileRejectionReason.OTHER_CURRENCY);
   }
 
   @ParameterizedTest
@@ -64,8 +64,8 @@ class CurrenciesTest {
       })
   void the_format_of_a_cell_states_a_currency(String format) throws IOException {
     assertThat(
-            MenuFile.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), Prices.POUNDS).refused())
-        .isEqualTo(Refusal.OTHER_CURRENCY);
+            MenuFileReader.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), PriceUnit.POUNDS).refused())
+        .isEqualTo(FileRejectionReason.OTHER_CURRENCY);
   }
 
   @ParameterizedTest
@@ -79,7 +79,7 @@ class CurrenciesTest {
         "General"
       })
   void other_formats_are_pounds(String format) throws IOException {
-    assertThat(dishes(MenuFile.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), Prices.UNKNOWN)))
+    assertThat(dishes(MenuFileReader.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), PriceUnit.UNKNOWN)))
         .containsExactly("Tea 250");
   }
 
@@ -88,7 +88,7 @@ class CurrenciesTest {
     MenuImport menu = read("Dish,Price,Currency\nTea,2.50,GBP\nPie,4.00,EUR");
 
     assertThat(dishes(menu)).containsExactly("Tea 250");
-    assertThat(menu.left()).containsExactly(new Left(3, "Pie", Left.Reason.PRICE_UNCLEAR, "EUR"));
+    assertThat(menu.left()).containsExactly(new SkippedRow(3, "Pie", SkippedRow.Reason.PRICE_UNCLEAR, "EUR"));
     assertThat(dishes(read("Dish,Price (EUR),Price (GBP)\nTea,3.00,2.50")))
         .containsExactly("Tea 250");
     assertThat(dishes(read("Euro Café: try all our top prices\nDish,Cup,Mug\nDollar tea,2.50,3")))
@@ -107,6 +107,6 @@ class CurrenciesTest {
     MenuImport menu = read(start + "\nPie;4.20\nLager;€5.00");
 
     assertThat(dishes(menu)).contains("Pie 420");
-    assertThat(menu.left()).contains(new Left(4, "Lager", Left.Reason.PRICE_UNCLEAR, "€"));
+    assertThat(menu.left()).contains(new SkippedRow(4, "Lager", SkippedRow.Reason.PRICE_UNCLEAR, "€"));
   }
 }

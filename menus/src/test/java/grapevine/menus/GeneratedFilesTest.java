@@ -22,7 +22,7 @@ class GeneratedFilesTest {
     List<byte[]> files = new ArrayList<>();
     for (SampleFilesTest.Case sample : SampleFilesTest.cases()) {
       byte[] file = SampleFilesTest.bytes(sample.file());
-      if (MenuFile.read(file, Prices.POUNDS).refused() == null) {
+      if (MenuFileReader.read(file, PriceUnit.POUNDS).refused() == null) {
         files.add(file);
       }
     }
@@ -30,7 +30,7 @@ class GeneratedFilesTest {
         .withMemory(FIXED_BYTES, FACTOR)
         .drive(
             file -> {
-              MenuImport menu = MenuFile.read(file, Prices.POUNDS);
+              MenuImport menu = MenuFileReader.read(file, PriceUnit.POUNDS);
               if (menu.refused() != null) {
                 throw new Fuzz.Refused();
               }
@@ -39,9 +39,9 @@ class GeneratedFilesTest {
             Fuzz.Refused.class,
             (file, dishes) -> {
               MenuImport same = new MenuImport(dishes, List.of());
-              assertThat(MenuFile.read(MenuExport.json(dishes), Prices.UNKNOWN).with(null))
+              assertThat(MenuFileReader.read(MenuExport.json(dishes), PriceUnit.UNKNOWN).with(null))
                   .isEqualTo(same);
-              assertThat(MenuFile.read(MenuExport.csv(dishes), Prices.UNKNOWN).with(null))
+              assertThat(MenuFileReader.read(MenuExport.csv(dishes), PriceUnit.UNKNOWN).with(null))
                   .isEqualTo(same);
             });
   }

@@ -89,19 +89,19 @@ class HandMadeListsTest {
   @Test
   void other_lists_of_a_restaurant_are_no_menus() {
     assertThat(menu("Name,Monday,Tuesday", "Ann,9-5,off", "Bob,off,9-5").refused())
-        .isEqualTo(Refusal.NOT_A_MENU);
+        .isEqualTo(FileRejectionReason.NOT_A_MENU);
     assertThat(menu("Day,Cash,Card", "Monday,214.50,861.20", "Tuesday,180.00,792.95").refused())
-        .isEqualTo(Refusal.NOT_A_MENU);
+        .isEqualTo(FileRejectionReason.NOT_A_MENU);
     assertThat(menu("Supplier,Invoice,Amount", "Dairy Ltd,17,214.50").refused())
-        .isEqualTo(Refusal.NOT_A_MENU);
+        .isEqualTo(FileRejectionReason.NOT_A_MENU);
     assertThat(menu("Item,Quantity sold,Net sales", "Pie,17,214.50").refused())
-        .isEqualTo(Refusal.NO_PRICE_COLUMN);
+        .isEqualTo(FileRejectionReason.NO_PRICE_COLUMN);
     assertThat(menu("Dear Sir or Madam", "please find our menu attached.").refused())
-        .isEqualTo(Refusal.NOT_A_MENU);
+        .isEqualTo(FileRejectionReason.NOT_A_MENU);
   }
 
   private static MenuImport menu(String... lines) {
-    return MenuFile.read(String.join("\n", lines).getBytes(StandardCharsets.UTF_8), Prices.UNKNOWN);
+    return MenuFileReader.read(String.join("\n", lines).getBytes(StandardCharsets.UTF_8), PriceUnit.UNKNOWN);
   }
 
   private static List<String> read(String... lines) {
@@ -113,7 +113,7 @@ class HandMadeListsTest {
           dish.options().stream().map(HandMadeListsTest::shown).collect(Collectors.joining());
       found.add(dish.section() + ": " + dish.name() + " " + dish.pricePence() + options);
     }
-    for (Left left : menu.left()) {
+    for (SkippedRow left : menu.left()) {
       found.add("left " + left.row() + " " + left.name() + " " + left.reason());
     }
     return found;

@@ -34,7 +34,7 @@ class HostileFilesTest {
         "[Content_Types].xml"
       })
   void a_spreadsheet_that_unpacks_to_a_gigabyte_is_refused(String part) throws IOException {
-    isRefused(PackedFiles.withGigabyte(part), Refusal.TOO_LARGE);
+    isRefused(XlsxFiles.withGigabyte(part), FileRejectionReason.TOO_LARGE);
   }
 
   @ParameterizedTest
@@ -49,13 +49,13 @@ class HostileFilesTest {
         "<row><c t='inlineStr'><is><t>#long text</t></is></c></row>",
       })
   void a_sheet_that_costs_more_than_its_size_is_refused(String rows) throws IOException {
-    isRefused(PackedFiles.withSheet(repeated(rows, 400_000)), Refusal.TOO_LARGE);
+    isRefused(XlsxFiles.withSheet(repeated(rows, 400_000)), FileRejectionReason.TOO_LARGE);
   }
 
   /** The library's XML parser takes minutes for them. */
   @Test
   void a_sheet_with_thousands_of_different_names_is_refused() throws IOException {
-    isRefused(PackedFiles.withSheet(joined(100_000, "<n%d/>")), Refusal.TOO_LARGE);
+    isRefused(XlsxFiles.withSheet(joined(100_000, "<n%d/>")), FileRejectionReason.TOO_LARGE);
   }
 
   @Test
@@ -65,11 +65,11 @@ class HostileFilesTest {
             + "<row><c t='str'><v>Pie</v></c><c><v>1E999999999</v></c></row>"
             + "<row><c t='str'><v>Pea</v></c><c><v>1E-999999999</v></c></row>";
 
-    MenuImport menu = MenuFile.read(PackedFiles.withSheet(rows), Prices.POUNDS);
+    MenuImport menu = MenuFileReader.read(XlsxFiles.withSheet(rows), PriceUnit.POUNDS);
 
     assertThat(menu.left())
-        .extracting(Left::reason)
-        .containsExactly(Left.Reason.PRICE_UNCLEAR, Left.Reason.PRICE_UNCLEAR);
+        .extracting(SkippedRow::reason)
+        .containsExactly(SkippedRow.Reason.PRICE_UNCLEAR, SkippedRow.Reason.PRICE_UNCLEAR);
   }
 
   @Test
@@ -79,8 +79,8 @@ class HostileFilesTest {
             + "<row><c t='str'><v>&e;</v></c></row></sheetData></worksheet>";
 
     isRefused(
-        PackedFiles.with("xl/worksheets/sheet1.xml", sheet.getBytes(StandardCharsets.UTF_8)),
-        Refusal.NOT_A_MENU);
+        XlsxFiles.with("xl/worksheets/sheet1.xml", sheet.getBytes(StandardCharsets.UTF_8)),
+        FileRejectionReason.NOT_A_MENU);
   }
 
   @ParameterizedTest
@@ -110,16 +110,16 @@ class HostileFilesTest {
         "PK\u0003\u0004"
       })
   void two_megabytes_of_one_thing_are_no_menu(String thing) {
-    String file = thing.repeat(Limits.FILE_BYTES / thing.length());
+    String file = thing.repeat(ImportLimits.FILE_BYTES / thing.length());
 
     assertTimeout(
-        SOON, () -> assertThat(read(file).refused()).isIn(Refusal.NOT_A_MENU, Refusal.TOO_LARGE));
+        SOON, () -> assertThat(read(file).refused()).isIn(FileRejectionReason.NOT_A_MENU, FileRejectionReason.TOO_LARGE));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"<b>", "<b><p>", "</p>", "<table>", "&amp;", "milk, ", "1,", "( ", "x"})
   void long_cells_are_read_quickly(String part) {
-    String cell = part.repeat((Limits.TEXT_CHARS - 10) / part.length());
+    String cell = part.repeat((ImportLimits.TEXT_CHARS - 10) / part.length());
     String file =
         "Dish\tDescription\tAllergens\tDiet\tPrice\n"
             + ("Pie" + ("\t" + cell).repeat(3) + "\t4.50\n").repeat(3);
@@ -137,25 +137,25 @@ class HostileFilesTest {
                 .formatted(choices, dishes, joined(999, "'d%d'"))
             + "'modifiers':[{'id':'m','item_ids':[%s]}]}".formatted(joined(500, "'c%d'"));
 
-    isRefused(file.replace('\'', '"').getBytes(StandardCharsets.UTF_8), Refusal.TOO_LARGE);
+    isRefused(file.replace('\'', '"').getBytes(StandardCharsets.UTF_8), FileRejectionReason.TOO_LARGE);
   }
 
   @Test
   void many_short_rows_below_many_columns_are_refused() {
     String file = "Dish,Price" + ",Diet".repeat(990) + "\n" + "Pie,ask\n".repeat(19_000);
 
-    assertThat(read(file).refused()).isEqualTo(Refusal.TOO_LARGE);
+    assertThat(read(file).refused()).isEqualTo(FileRejectionReason.TOO_LARGE);
   }
 
   @Test
   void more_than_a_thousand_dishes_are_refused() {
     assertThat(read(list(1_000)).dishes()).hasSize(1_000);
-    assertThat(read(list(1_001)).refused()).isEqualTo(Refusal.TOO_MANY_DISHES);
+    assertThat(read(list(1_001)).refused()).isEqualTo(FileRejectionReason.TOO_MANY_DISHES);
   }
 
   @Test
   void more_than_two_megabytes_are_refused() {
-    isRefused(new byte[Limits.FILE_BYTES + 1], Refusal.TOO_LARGE);
+    isRefused(new byte[ImportLimits.FILE_BYTES + 1], FileRejectionReason.TOO_LARGE);
   }
 
   /** Whatever comes in, a value comes out. */
@@ -171,7 +171,7 @@ class HostileFilesTest {
         for (int changes = random.nextInt(5); changes >= 0; changes--) {
           damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
         }
-        assertThat(MenuFile.read(damaged, Prices.POUNDS)).isNotNull();
+        assertThat(MenuFileReader.read(damaged, PriceUnit.POUNDS)).isNotNull();
       }
     }
   }
@@ -206,13 +206,13 @@ class HostileFilesTest {
   private static MenuImport read(String file) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.writeBytes(file.getBytes(StandardCharsets.ISO_8859_1));
-    return MenuFile.read(bytes.toByteArray(), Prices.POUNDS);
+    return MenuFileReader.read(bytes.toByteArray(), PriceUnit.POUNDS);
   }
 
-  private static void isRefused(byte[] file, Refusal reason) {
+  private static void isRefused(byte[] file, FileRejectionReason reason) {
     assertTimeout(
         SOON,
         () ->
-            assertThat(MenuFile.read(file, Prices.UNKNOWN)).isEqualTo(MenuImport.refused(reason)));
+            assertThat(MenuFileReader.read(file, PriceUnit.UNKNOWN)).isEqualTo(MenuImport.refused(reason)));
   }
 }

@@ -40,10 +40,10 @@ class RewrittenSamplesTest {
       if (sample.file().endsWith(".xlsx")) {
         continue;
       }
-      String text = Charsets.decode(SampleFilesTest.bytes(sample.file()));
+      String text = CharsetDetector.decode(SampleFilesTest.bytes(sample.file()));
       addEncodings(variants, sample, text);
       if (sample.file().endsWith(".csv") || sample.file().endsWith(".txt")) {
-        addTables(variants, sample, TextTable.separator(text), text);
+        addTables(variants, sample, DelimitedTextReader.separator(text), text);
       }
     }
     return variants;
@@ -110,7 +110,7 @@ class RewrittenSamplesTest {
   void another_way_of_saving_gives_the_same_menu(Variant variant) {
     byte[] file = variant.text().getBytes(variant.charset());
 
-    MenuImport menu = MenuFile.read(file, variant.sample().prices());
+    MenuImport menu = MenuFileReader.read(file, variant.sample().prices());
 
     assertThat(Json.text(menu.with(null))).isEqualTo(expected(variant));
   }

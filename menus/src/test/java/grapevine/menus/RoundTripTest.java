@@ -98,7 +98,7 @@ class RoundTripTest {
     for (int seed = 0; seed < MENUS; seed++) {
       List<ImportedDish> dishes = new Menus(seed).dishes();
 
-      MenuImport menu = MenuFile.read(export.apply(dishes), Prices.UNKNOWN);
+      MenuImport menu = MenuFileReader.read(export.apply(dishes), PriceUnit.UNKNOWN);
 
       assertThat(menu.with(null)).as("seed %d", seed).isEqualTo(new MenuImport(dishes, List.of()));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The exact expected result for each sample file. {@code cases.json} describes the difficulty in each.
  */
 class SampleFilesTest {
-  record Case(String file, Prices prices, String expected) {
+  record Case(String file, PriceUnit prices, String expected) {
     @Override
     public String toString() {
       return file + " " + prices;
@@ -26,10 +26,10 @@ class SampleFilesTest {
     List<Case> cases = new ArrayList<>();
     for (JsonNode one : Json.mapper().readTree(bytes("cases.json"))) {
       JsonNode answer = one.path("flags").path(1);
-      Prices prices =
+      PriceUnit prices =
           answer.isMissingNode()
-              ? Prices.UNKNOWN
-              : Prices.valueOf(answer.asText().toUpperCase(Locale.ROOT));
+              ? PriceUnit.UNKNOWN
+              : PriceUnit.valueOf(answer.asText().toUpperCase(Locale.ROOT));
       cases.add(new Case(one.path("file").asText(), prices, Json.text(one.path("expected"))));
     }
     return cases;
@@ -38,7 +38,7 @@ class SampleFilesTest {
   @ParameterizedTest
   @MethodSource("cases")
   void a_sample_gives_exactly_the_expected_menu(Case sample) throws IOException {
-    MenuImport menu = MenuFile.read(bytes(sample.file()), sample.prices());
+    MenuImport menu = MenuFileReader.read(bytes(sample.file()), sample.prices());
 
     assertThat(Json.text(menu.with(null))).isEqualTo(sample.expected());
   }

@@ -41,7 +41,7 @@ class WordsAndNumbersTest {
         "￡４.20|420",
       })
   void a_clear_price_is_read(String text, int pence) {
-    assertThat(Amount.read(text).pence(Prices.POUNDS)).isEqualTo(pence);
+    assertThat(ParsedPrice.read(text).pence(PriceUnit.POUNDS)).isEqualTo(pence);
   }
 
   @ParameterizedTest
@@ -71,20 +71,20 @@ class WordsAndNumbersTest {
         "12 345|PRICE_UNCLEAR",
         "1,23,456.00|PRICE_UNCLEAR",
       })
-  void any_other_price_has_a_reason(String text, Left.Reason reason) {
-    Amount amount = Amount.read(text);
+  void any_other_price_has_a_reason(String text, SkippedRow.Reason reason) {
+    ParsedPrice amount = ParsedPrice.read(text);
 
-    assertThat(amount.pence(Prices.POUNDS)).isNull();
+    assertThat(amount.pence(PriceUnit.POUNDS)).isNull();
     assertThat(amount.reason()).isEqualTo(reason);
   }
 
   @Test
   void only_whole_numbers_need_a_unit() {
-    assertThat(Amount.read("145").pence(Prices.PENCE)).isEqualTo(145);
-    assertThat(Amount.read("145").needsUnit()).isTrue();
-    assertThat(Amount.read("5.50 / 7.50").saysPounds()).isTrue();
-    assertThat(Amount.read("1,234").saysPounds()).isFalse();
-    assertThat(Amount.of(new BigDecimal("9.350000000000001")).pence(Prices.POUNDS)).isEqualTo(935);
+    assertThat(ParsedPrice.read("145").pence(PriceUnit.PENCE)).isEqualTo(145);
+    assertThat(ParsedPrice.read("145").needsUnit()).isTrue();
+    assertThat(ParsedPrice.read("5.50 / 7.50").saysPounds()).isTrue();
+    assertThat(ParsedPrice.read("1,234").saysPounds()).isFalse();
+    assertThat(ParsedPrice.of(new BigDecimal("9.350000000000001")).pence(PriceUnit.POUNDS)).isEqualTo(935);
   }
 
   @ParameterizedTest
@@ -128,12 +128,12 @@ class WordsAndNumbersTest {
 
   @Test
   void texts_become_one_plain_line() {
-    assertThat(Texts.plain("<p>Leeks,<br>c<b>rea</b>m</p>\n<ul><li>a</li><li>b &amp; c</li></ul>"))
+    assertThat(MenuTextCleaner.plain("<p>Leeks,<br>c<b>rea</b>m</p>\n<ul><li>a</li><li>b &amp; c</li></ul>"))
         .isEqualTo("Leeks, cream a b & c");
-    assertThat(Texts.plain(" Cod&Chips \u00A0 <5 min, I <3 it &copy "))
+    assertThat(MenuTextCleaner.plain(" Cod&Chips \u00A0 <5 min, I <3 it &copy "))
         .isEqualTo("Cod&Chips <5 min, I <3 it &copy");
-    assertThat(Texts.plain("Cafe\u0301\r\n")).isEqualTo("Café");
-    assertThat(Texts.plain("<p> </p>")).isNull();
+    assertThat(MenuTextCleaner.plain("Cafe\u0301\r\n")).isEqualTo("Café");
+    assertThat(MenuTextCleaner.plain("<p> </p>")).isNull();
   }
 
   private static List<String> diets(String text) {

@@ -199,7 +199,7 @@ final class FrontEndConnection {
     if (call.idempotencyKey() != null) {
       request.header("Idempotency-Key", call.idempotencyKey());
     }
-    if (verbose != FrontEnds.SILENT) {
+    if (verbose != FrontEndFailover.SILENT) {
       request.header("X-Grapevine-Trace", "true");
     }
     return request.method(call.method(), body(call)).build();

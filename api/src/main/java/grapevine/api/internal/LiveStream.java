@@ -17,14 +17,14 @@ import okhttp3.Response;
 import okio.BufferedSource;
 
 /**
- * Receives the server-sent events of one {@link Feed}. If the front end fails, the stream resumes at the next front end after the last event received, so no event is repeated. The stream ends when it is closed, or when a front end rejects it permanently.
+ * Receives the server-sent events of one {@link EventFeed}. If the front end fails, the stream resumes at the next front end after the last event received, so no event is repeated. The stream ends when it is closed, or when a front end rejects it permanently.
  */
 public final class LiveStream implements AutoCloseable {
   private final List<HttpUrl> urls;
   private final FrontEndConnection connection;
   private final CurrentSession session;
   private final Predicate<Problem> mends;
-  private final FrontEnds.Pause pause;
+  private final FrontEndFailover.Pause pause;
   private final Thread thread;
   private volatile boolean isClosed;
   private List<okhttp3.Call> open = List.of();
@@ -39,9 +39,9 @@ public final class LiveStream implements AutoCloseable {
       List<HttpUrl> urls,
       FrontEndConnection connection,
       CurrentSession session,
-      Feed feed,
+      EventFeed feed,
       Predicate<Problem> mends,
-      FrontEnds.Pause pause,
+      FrontEndFailover.Pause pause,
       Consumer<RuntimeException> onEnd) {
     this.urls = urls;
     this.connection = connection;
@@ -71,7 +71,7 @@ public final class LiveStream implements AutoCloseable {
     return daemon;
   }
 
-  private void run(Feed feed, Consumer<RuntimeException> onEnd) {
+  private void run(EventFeed feed, Consumer<RuntimeException> onEnd) {
     RuntimeException reason = null;
     try {
       Backoff backoff = new Backoff(urls.size(), new Random());
@@ -97,11 +97,11 @@ public final class LiveStream implements AutoCloseable {
    * Reads feeds from one front end, the last of them on this thread. When one ends, all do, so that
    * they move on together. Returns how long the front end wants to be left alone.
    */
-  private Duration follow(HttpUrl frontEnd, List<Feed> feeds) {
+  private Duration follow(HttpUrl frontEnd, List<EventFeed> feeds) {
     List<okhttp3.Call> calls = prepare(frontEnd, feeds);
     List<CompletableFuture<Duration>> ends = new ArrayList<>();
     for (int i = 0; i < calls.size(); i++) {
-      Feed feed = feeds.get(i);
+      EventFeed feed = feeds.get(i);
       okhttp3.Call call = calls.get(i);
       Executor where = i == calls.size() - 1 ? Runnable::run : work -> daemon(work).start();
       ends.add(CompletableFuture.supplyAsync(() -> follow(frontEnd, feed, call), where));
@@ -117,7 +117,7 @@ public final class LiveStream implements AutoCloseable {
         .orElse(Duration.ZERO);
   }
 
-  private Duration follow(HttpUrl frontEnd, Feed feed, okhttp3.Call call) {
+  private Duration follow(HttpUrl frontEnd, EventFeed feed, okhttp3.Call call) {
     try (Response response = call.execute()) {
       if (response.code() == 200) {
         read(response.body().source(), feed);
@@ -139,10 +139,10 @@ public final class LiveStream implements AutoCloseable {
     return Duration.ZERO;
   }
 
-  private synchronized List<okhttp3.Call> prepare(HttpUrl frontEnd, List<Feed> feeds) {
+  private synchronized List<okhttp3.Call> prepare(HttpUrl frontEnd, List<EventFeed> feeds) {
     List<okhttp3.Call> calls = new ArrayList<>();
     try {
-      for (Feed feed : feeds) {
+      for (EventFeed feed : feeds) {
         calls.add(connection.stream(frontEnd, feed.call, feed.lastEventId));
       }
     } catch (IOException e) {
@@ -156,7 +156,7 @@ public final class LiveStream implements AutoCloseable {
     open.forEach(okhttp3.Call::cancel);
   }
 
-  private void read(BufferedSource lines, Feed feed) throws IOException {
+  private void read(BufferedSource lines, EventFeed feed) throws IOException {
     while (!isClosed) {
       ServerEvent event = ServerEvent.read(lines);
       if (!event.id().isEmpty()) {
@@ -171,7 +171,7 @@ public final class LiveStream implements AutoCloseable {
   }
 
   /** Removes the reason for a refusal, or throws {@link RequestFailed}. */
-  private void mend(Problem problem, Feed feed) {
+  private void mend(Problem problem, EventFeed feed) {
     if (problem.status() == 400 && feed.lastEventId != null) {
       session.forgetEvent(feed.lastEventId); // the id is a causal token, which may be what is wrong
       feed.lastEventId = null;

@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The client's copy of the list of one {@link Watch}. Applies the events of {@code /v1/events}, and
+ * The client's copy of the list of one {@link WatchTarget}. Applies the events of {@code /v1/events}, and
  * gives the watcher a new page after each. Owned by the stream's thread.
  */
 final class WatchedList {
-  private final Watch watch;
+  private final WatchTarget watch;
   private final List<JsonNode> orders = new ArrayList<>();
   private boolean hasMore;
 
-  WatchedList(Watch watch) {
+  WatchedList(WatchTarget watch) {
     this.watch = watch;
   }
 

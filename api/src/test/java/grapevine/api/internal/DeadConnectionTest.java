@@ -36,7 +36,7 @@ class DeadConnectionTest {
                 .addInterceptor(DeadConnectionTest::timeOutAtOnce),
             new CurrentSession(),
             Duration.ofMinutes(1),
-            FrontEnds.SILENT);
+            FrontEndFailover.SILENT);
     try (MockWebServer server = new MockWebServer()) {
       server.setProtocols(HTTP_2);
       server.setDispatcher(answers);

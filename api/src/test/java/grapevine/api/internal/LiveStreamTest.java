@@ -103,7 +103,7 @@ class LiveStreamTest {
   void an_area_passes_over_a_front_end_of_an_earlier_release() throws Exception {
     second.enqueue(staysOpen(list("offers:DH1 3LE:800", "a")));
     goOn.release();
-    watch(Watch.offers("DH1 3LE", 800, offers::add), Watch.claimed(claimed::add));
+    watch(WatchTarget.offers("DH1 3LE", 800, offers::add), WatchTarget.claimed(claimed::add));
     assertThat(firstId(offers)).isEqualTo("a");
     assertThat(first.getRequestCount()).isEqualTo(1);
   }
@@ -112,7 +112,7 @@ class LiveStreamTest {
   void an_unknown_order_is_not_taken_for_an_earlier_release() throws Exception {
     String body = "{\"code\":\"ORDER_UNKNOWN\",\"watch\":\"order:x\"}";
     atFirst.put("/v1/events?watch=order%3Ax", problem(404, "").body(body).build());
-    watch(Watch.order("x", offers::add));
+    watch(WatchTarget.order("x", offers::add));
     assertThat(next(ends)).hasMessageStartingWith("ORDER_UNKNOWN");
     assertThat(first.getRequestCount()).isEqualTo(1);
   }
@@ -192,7 +192,7 @@ class LiveStreamTest {
           callers.add(Thread.currentThread());
           closed.join();
         };
-    watch(Watch.offers(watcher), Watch.claimed(claimed::add));
+    watch(WatchTarget.offers(watcher), WatchTarget.claimed(claimed::add));
     Thread reader = next(callers);
 
     stream.close();
@@ -205,17 +205,17 @@ class LiveStreamTest {
   }
 
   private void watchBoth() {
-    watch(Watch.offers(offers::add), Watch.claimed(claimed::add));
+    watch(WatchTarget.offers(offers::add), WatchTarget.claimed(claimed::add));
   }
 
-  private void watch(Watch... watches) {
+  private void watch(WatchTarget... watches) {
     CurrentSession session = new CurrentSession();
     stream =
         new LiveStream(
             List.of(first.url("/"), second.url("/")),
-            new FrontEndConnection(session, PATIENCE, FrontEnds.SILENT),
+            new FrontEndConnection(session, PATIENCE, FrontEndFailover.SILENT),
             session,
-            Feed.of(List.of(watches)),
+            EventFeed.of(List.of(watches)),
             refusal -> false,
             duration -> {
               pauses.add(duration);

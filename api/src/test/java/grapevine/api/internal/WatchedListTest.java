@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class WatchedListTest {
   private final List<JsonNode> seen = new ArrayList<>();
-  private WatchedList list = new WatchedList(Watch.offers(seen::add));
+  private WatchedList list = new WatchedList(WatchTarget.offers(seen::add));
 
   @Test
   void an_order_goes_behind_the_one_that_is_named_or_else_first() throws IOException {
@@ -49,7 +49,7 @@ class WatchedListTest {
     apply("list", "{'watch':'offers','items':[{'id':'a'}],'more':true}");
     apply("gone", "{'watch':'offers','id':'a'}");
     apply("more", "{'watch':'offers','more':false}");
-    assertThat(seen).extracting(Watch::isCut).containsExactly(true, true, false);
+    assertThat(seen).extracting(WatchTarget::isCut).containsExactly(true, true, false);
   }
 
   @Test
@@ -69,7 +69,7 @@ class WatchedListTest {
 
   @Test
   void the_watcher_of_one_order_gets_the_order_and_no_page() throws IOException {
-    list = new WatchedList(Watch.order("a", seen::add));
+    list = new WatchedList(WatchTarget.order("a", seen::add));
     apply("list", "{'watch':'order:a','items':[{'id':'a','status':'PLACED'}],'more':false}");
     apply("order", "{'watch':'order:a','after':null,'order':{'id':'a','status':'READY'}}");
     assertThat(seen)
@@ -79,10 +79,10 @@ class WatchedListTest {
 
   @Test
   void messages_come_as_whole_pages() throws IOException {
-    list = new WatchedList(Watch.messages(true, seen::add));
+    list = new WatchedList(WatchTarget.messages(true, seen::add));
     apply("messages", "{'watch':'messages:unread','items':[{'id':'m'}],'nextCursor':'c'}");
     assertThat(ids()).containsExactly("m");
-    assertThat(Watch.isCut(seen.get(0))).isTrue();
+    assertThat(WatchTarget.isCut(seen.get(0))).isTrue();
   }
 
   private void apply(String name, String data) throws IOException {

@@ -1,7 +1,7 @@
 package grapevine.client.admin;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.tls.ClusterTls;
@@ -51,11 +51,11 @@ public final class ReplicaAdmin {
         .map(HttpUrl::uri);
   }
 
-  public Answer get(URI replicaManager, String path) {
+  public ApiResponse get(URI replicaManager, String path) {
     return send(request(replicaManager, path).build());
   }
 
-  public Answer send(URI replicaManager, String method, String path, String json) {
+  public ApiResponse send(URI replicaManager, String method, String path, String json) {
     RequestBody body = RequestBody.create(json.getBytes(StandardCharsets.UTF_8), JSON);
     return send(request(replicaManager, path).method(method, body).build());
   }
@@ -67,14 +67,14 @@ public final class ReplicaAdmin {
     return target.isHttps() ? request : request.header("Authorization", tls.authorization());
   }
 
-  private Answer send(Request request) {
+  private ApiResponse send(Request request) {
     try (Response response = http.newCall(request).execute()) {
       String text = response.body().string();
       Json.read(text, Object.class); // refuses what is not JSON
       if (response.code() != 200) {
         throw GrapevineException.fromJson(response.code(), text);
       }
-      return new Answer(text, false);
+      return new ApiResponse(text, false);
     } catch (IOException e) {
       String detail = request.url().host() + ":" + request.url().port() + ": " + e.getMessage();
       throw ForeignCertificateException.isIn(e)

@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.json.Caller;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AccountText;
 import java.util.List;
@@ -29,7 +29,7 @@ final class AccountCommand {
         "  grapevine account create boss --role operator --cluster-key data/cluster.key",
         "  grapevine login ann"
       })
-  static void account(@Mixin Invocation user) {
+  static void account(@Mixin CommandContext user) {
     user.askForSubcommand(
         "choose create, list, delete, own, export, erase or erasure, as in: grapevine account create ann");
   }
@@ -144,7 +144,7 @@ final class AccountCommand {
     }
     Request request =
         operator.authorise(
-            Requests.changeSetting(restaurant.id(), "owner", Codec.write("account", name)));
+            Requests.changeSetting(restaurant.id(), "owner", JsonCodec.write("account", name)));
     call.confirm(
         request,
         answer ->

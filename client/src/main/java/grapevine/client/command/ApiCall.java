@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.command.JsonOption.Text;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.request.Connection;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /**
  * The shared options of the commands that call a front end. Also makes the call and prints the response.
  */
-class ApiCall extends Invocation {
+class ApiCall extends CommandContext {
   @Mixin private ConnectionOptions connection;
   @Mixin private JsonOption json;
 
@@ -23,12 +23,12 @@ class ApiCall extends Invocation {
   }
 
   /** For a command that needs more than one request, or may be refused while it makes one. */
-  final Answer run(Function<Connection, Answer> ask, Text text) {
+  final ApiResponse run(Function<Connection, ApiResponse> ask, Text text) {
     return runAndAskMore(ask, api -> text);
   }
 
   /** The same for a text that needs further requests. With --json they are not sent. */
-  final Answer runAndAskMore(Function<Connection, Answer> ask, Function<Connection, Text> text) {
+  final ApiResponse runAndAskMore(Function<Connection, ApiResponse> ask, Function<Connection, Text> text) {
     try (Connection api = connection.connect(terminal())) {
       return json.print(screen(), () -> ask.apply(api), text.apply(api));
     }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "/openapi.json lists all paths. A path that ends in /events prints a line for",
       "each event, until you press Ctrl-C. To log in, use: grapevine login"
     })
-final class ApiCommand extends Invocation implements Callable<Integer> {
+final class ApiCommand extends CommandContext implements Callable<Integer> {
   /** No path takes more: this is the limit for a menu's file. */
   private static final int BODY_BYTES_MAX = 2 * 1024 * 1024;
 
@@ -65,7 +65,7 @@ final class ApiCommand extends Invocation implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection;
   @Mixin private OperatorOptions operator;
-  @Mixin private KeyOption key;
+  @Mixin private IdempotencyKeyOption key;
 
   /**
  * The HTTP methods that shell completion offers.

@@ -2,21 +2,21 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.command.JsonOption.Text;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
 /** A call that changes data. It prints its idempotency key before it sends the request. */
 class ApiWrite extends ApiCall {
-  @Mixin private KeyOption key;
+  @Mixin private IdempotencyKeyOption key;
 
   final void write(Request request, Text text) {
     run(api -> api.send(request.withKey(announceKey())), text);
   }
 
   /** The same if the text is one line of good news. */
-  final void confirm(Request request, Function<Answer, String> line) {
+  final void confirm(Request request, Function<ApiResponse, String> line) {
     write(request, (screen, answer) -> List.of(screen.good(line.apply(answer))));
   }
 

@@ -1,6 +1,6 @@
 package grapevine.client.command;
 
-import grapevine.client.request.Area;
+import grapevine.client.request.CourierArea;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class AreaOptions {
   }
 
   /** Empty if none was chosen. */
-  Optional<Area> area() {
+  Optional<CourierArea> area() {
     if (postcode == null && within != null) {
       throw new UsageException("--within needs --postcode, the place to measure from");
     }
@@ -59,9 +59,9 @@ final class AreaOptions {
       throw new UsageException("--districts cannot be combined with --postcode");
     }
     return districts != null
-        ? Optional.of(new Area(null, 0, String.join(" ", districts).strip()))
+        ? Optional.of(new CourierArea(null, 0, String.join(" ", districts).strip()))
         : Optional.ofNullable(postcode)
-            .map(words -> new Area(String.join(" ", words).strip(), metres(), null));
+            .map(words -> new CourierArea(String.join(" ", words).strip(), metres(), null));
   }
 
   private int metres() {

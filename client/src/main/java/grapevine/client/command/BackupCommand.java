@@ -4,7 +4,7 @@ import grapevine.api.Request;
 import grapevine.client.admin.BackupFile;
 import grapevine.client.admin.ErasureListDownload;
 import grapevine.client.json.Cluster;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
       "The erasure list is saved next to FILE; a restore repeats those erasures.",
       "Keep the cluster key with the backup. To restore: ./grapevine restore"
     })
-final class BackupCommand extends Invocation implements Callable<Integer> {
+final class BackupCommand extends CommandContext implements Callable<Integer> {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final double MEGABYTE = 1e6;
 
@@ -104,7 +104,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
             : file;
     try {
       Optional<Erasures> erasures = keepErasures(screen, list, key, candidates());
-      erasures.ifPresent(kept -> screen.line(json ? Codec.write(kept) : kept.line()));
+      erasures.ifPresent(kept -> screen.line(json ? JsonCodec.write(kept) : kept.line()));
       return (erasures.isPresent() ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
     } catch (IOException e) {
       throw new UsageException(notKept(e) + ". Choose another FILE");
@@ -177,7 +177,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
     String photos = contents.photos() == 0 ? "" : "; photos: %,d".formatted(contents.photos());
     screen.line(
         json
-            ? Codec.write(
+            ? JsonCodec.write(
                 new Backup(
                     file.toString(),
                     replica.toString(),

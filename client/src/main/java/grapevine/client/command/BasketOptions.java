@@ -1,6 +1,6 @@
 package grapevine.client.command;
 
-import grapevine.client.text.WantedTime;
+import grapevine.client.text.RequestedTimeParser;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
@@ -85,7 +85,7 @@ final class BasketOptions {
   }
 
   private String wantedAt() {
-    return WantedTime.parse(wantedAt, Instant.now())
-        .orElseThrow(() -> new UsageException("--at must be a time like " + WantedTime.EXAMPLES));
+    return RequestedTimeParser.parse(wantedAt, Instant.now())
+        .orElseThrow(() -> new UsageException("--at must be a time like " + RequestedTimeParser.EXAMPLES));
   }
 }

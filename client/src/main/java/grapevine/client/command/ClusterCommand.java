@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.text.ClusterText;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -38,7 +38,7 @@ final class ClusterCommand {
       footerHeading = "%nExample:%n",
       footer =
           "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
-  static void members(@Mixin MemberCall call) {
+  static void members(@Mixin ReplicaCallOptions call) {
     call.run(admin -> admin.get(call.url(), "/members"), ClusterText::members);
   }
 
@@ -47,7 +47,7 @@ final class ClusterCommand {
       description = "Show the state of the external APIs, as one replica manager sees them.",
       footerHeading = "%nExample:%n",
       footer = "  grapevine providers --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
-  static void providers(@Mixin MemberCall call) {
+  static void providers(@Mixin ReplicaCallOptions call) {
     call.run(admin -> admin.get(call.url(), "/providers"), ClusterText::providers);
   }
 
@@ -64,12 +64,12 @@ final class ClusterCommand {
         "    --cluster-key data/cluster.key"
       })
   static void retire(
-      @Mixin MemberCall call,
+      @Mixin ReplicaCallOptions call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.") String name,
       @Option(names = "--front-end", description = "NAME is a front end that joined by invitation.")
           boolean isFrontEnd) {
     record Retire(String name, Boolean frontEnd) {}
-    String json = Codec.write(new Retire(name, isFrontEnd ? true : null));
+    String json = JsonCodec.write(new Retire(name, isFrontEnd ? true : null));
     call.run(
         admin -> admin.send(call.url(), "POST", "/admin/retire", json),
         (screen, answer) -> {
@@ -95,7 +95,7 @@ final class ClusterCommand {
         "    --cluster-key data/cluster.key"
       })
   static void leave(
-      @Mixin MemberCall call,
+      @Mixin ReplicaCallOptions call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.")
           String name) {
     call.run(
@@ -112,7 +112,7 @@ final class ClusterCommand {
         "    --cluster-key data/cluster.key"
       })
   static void drain(
-      @Mixin MemberCall call,
+      @Mixin ReplicaCallOptions call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to drain.") String name) {
     setStatus(
         call,
@@ -130,14 +130,14 @@ final class ClusterCommand {
         "    --cluster-key data/cluster.key"
       })
   static void resume(
-      @Mixin MemberCall call,
+      @Mixin ReplicaCallOptions call,
       @Parameters(paramLabel = "NAME", description = "The drained replica manager.") String name) {
     setStatus(call, name, "AUTO", "accepts calls again");
   }
 
   /** With AUTO, the replica manager sets its own. */
-  private static void setStatus(MemberCall call, String name, String status, String result) {
-    String json = Codec.write("status", status);
+  private static void setStatus(ReplicaCallOptions call, String name, String status, String result) {
+    String json = JsonCodec.write("status", status);
     call.run(
         admin -> admin.send(call.urlOf(admin, name), "PUT", "/admin/status", json),
         (screen, answer) -> List.of(name + " " + result));

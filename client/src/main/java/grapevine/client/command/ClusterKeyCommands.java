@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.admin.ReplicaAdmin;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.common.HostPort;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.ProcessCredentials;
@@ -51,7 +51,7 @@ final class ClusterKeyCommands {
           Path clusterKey,
       @Option(names = "--json", description = "Print it as {\"code\": ...}.") boolean json,
       @Parameters(paramLabel = "NAME", description = "The name of the new process.") String name,
-      @Mixin Invocation user) {
+      @Mixin CommandContext user) {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,31}")) {
       throw new UsageException("NAME must be 1 to 32 letters, digits, '-' and '_'");
     }
@@ -68,7 +68,7 @@ final class ClusterKeyCommands {
               process,
               Duration.ofMinutes(minutes),
               System.currentTimeMillis());
-      user.screen().line(json ? Codec.write("code", code) : code);
+      user.screen().line(json ? JsonCodec.write("code", code) : code);
     } catch (IOException | IllegalArgumentException e) {
       throw new UsageException("cannot use " + clusterKey + ": " + e.getMessage());
     }
@@ -95,7 +95,7 @@ final class ClusterKeyCommands {
           Path file,
       @Option(names = "--json", description = "Print {\"process\": ..., \"file\": ...}.")
           boolean json,
-      @Mixin Invocation user) {
+      @Mixin CommandContext user) {
     if (Files.exists(file)) {
       throw new UsageException(file + " already exists: choose a different file, or delete it");
     }
@@ -103,7 +103,7 @@ final class ClusterKeyCommands {
       ProcessCredentials key = CertificateClient.first(address(url), String.join("", code));
       key.write(file);
       record Accepted(String process, String file) {}
-      String document = Codec.write(new Accepted(key.process(), file.toString()));
+      String document = JsonCodec.write(new Accepted(key.process(), file.toString()));
       user.screen().line(json ? document : file + " is the " + key);
     } catch (CertificateClient.Refused e) {
       throw new GrapevineException(
@@ -144,9 +144,9 @@ final class ClusterKeyCommands {
                   "Print a token that only gives access to /metrics, on any process.")
           boolean isForMetrics,
       @Option(names = "--json", description = "Print it as {\"credential\": ...}.") boolean json,
-      @Mixin Invocation user) {
+      @Mixin CommandContext user) {
     ClusterKey key = clusterKey.read();
     String credential = isForMetrics ? key.metricsCredential() : key.linkCredential();
-    user.screen().line(json ? Codec.write("credential", credential) : credential);
+    user.screen().line(json ? JsonCodec.write("credential", credential) : credential);
   }
 }

@@ -19,7 +19,7 @@ final class CompletionCommand {
       })
   static void completion(
       @Parameters(paramLabel = "SHELL", description = "bash or zsh.") String shell,
-      @Mixin Invocation user) {
+      @Mixin CommandContext user) {
     String script = AutoComplete.bash("grapevine", user.root().commandLine());
     String text =
         switch (shell) {

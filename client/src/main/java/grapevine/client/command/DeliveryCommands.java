@@ -3,7 +3,7 @@ package grapevine.client.command;
 import grapevine.api.Request;
 import grapevine.client.console.CourierConsole;
 import grapevine.client.json.Order;
-import grapevine.client.request.Area;
+import grapevine.client.request.CourierArea;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AreaText;
 import grapevine.client.text.OrderText;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The commands for couriers. Commands that only change an order's status are in {@link MoveCommands}.
+ * The commands for couriers. Commands that only change an order's status are in {@link OrderStatusCommands}.
  */
 final class DeliveryCommands {
 
@@ -59,7 +59,7 @@ final class DeliveryCommands {
     if (mine && restaurant != null) {
       throw new UsageException("--mine covers all restaurants: leave out --restaurant");
     }
-    Optional<Area> area = near.area();
+    Optional<CourierArea> area = near.area();
     if (area.isPresent() && (mine || restaurant != null)) {
       throw new UsageException(
           area.get().option() + " cannot be combined with --mine or --restaurant");

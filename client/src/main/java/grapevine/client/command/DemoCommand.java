@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
       "The demo starts a new cluster on this machine and removes it afterwards."
     },
     footer = {"  grapevine demo", "  grapevine demo --pace 0", "  grapevine demo --port 28080"})
-final class DemoCommand extends Invocation implements Callable<Integer> {
+final class DemoCommand extends CommandContext implements Callable<Integer> {
   private static final int PACE_MAX = 60_000;
   private static final int PORT_MAX = 65_000;
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /**
  * The options of an interactive command, which needs a terminal or answers from a pipe.
  */
-final class DialogueOptions extends Invocation {
+final class DialogueOptions extends CommandContext {
   interface Dialogue {
     ExitCode run(Connection api, Prompt prompt, Screen screen);
   }

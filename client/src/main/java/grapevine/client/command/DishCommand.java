@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
-import grapevine.client.json.Codec;
+import grapevine.client.json.ApiResponse;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
 import grapevine.client.request.Requests;
 import grapevine.client.text.KitchenText;
@@ -28,7 +28,7 @@ final class DishCommand {
         "  grapevine dish off RESTAURANT ITEM",
         "  grapevine dish import RESTAURANT menu.csv --dry-run"
       })
-  static void dish(@Mixin Invocation user) {
+  static void dish(@Mixin CommandContext user) {
     user.askForSubcommand("choose add, edit, on, off, list, import or export");
   }
 
@@ -95,7 +95,7 @@ final class DishCommand {
       if (isWithoutAllergens && allergens != null) {
         throw new UsageException("give --allergens or --no-allergens, not both");
       }
-      return Codec.write(
+      return JsonCodec.write(
           new Body(
               name,
               category,
@@ -200,7 +200,7 @@ final class DishCommand {
     call.read(Requests.dishes(restaurant.id()), KitchenText::dishes);
   }
 
-  private static List<String> show(Screen screen, Answer answer) {
+  private static List<String> show(Screen screen, ApiResponse answer) {
     return KitchenText.dish(screen, answer.as(Dish.class));
   }
 }

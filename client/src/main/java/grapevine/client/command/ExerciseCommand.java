@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Cluster;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
@@ -44,14 +44,14 @@ final class ExerciseCommand {
     if ((number == 1) != (order != null)) {
       throw new UsageException("give an order's id for exercise 1, and for no other exercise");
     }
-    Answer found =
+    ApiResponse found =
         call.run(
             api -> ask(api, number, order),
             (screen, answer) -> List.of(judge(number, answer).line(screen)));
     return (judge(number, found).isSolved() ? ExitCode.DONE : ExitCode.FAILED).number();
   }
 
-  private static Answer ask(Connection api, int number, String order) {
+  private static ApiResponse ask(Connection api, int number, String order) {
     return switch (number) {
       case 1 -> api.send(Request.get("/v1/cluster/orders/{id}", order));
       case 2, 5 -> api.send(Request.get("/v1/cluster"));
@@ -62,7 +62,7 @@ final class ExerciseCommand {
     };
   }
 
-  private static Answer decide(Connection api) {
+  private static ApiResponse decide(Connection api) {
     String name = "Exercise " + UUID.randomUUID().toString().substring(0, 8);
     try {
       return api.send(Requests.registerName("ACCOUNT", name));
@@ -74,7 +74,7 @@ final class ExerciseCommand {
     }
   }
 
-  private static ExerciseResult judge(int number, Answer answer) {
+  private static ExerciseResult judge(int number, ApiResponse answer) {
     return switch (number) {
       case 1 -> ExerciseResult.survives(answer);
       case 2 -> ExerciseResult.differs(answer.as(Cluster.class));

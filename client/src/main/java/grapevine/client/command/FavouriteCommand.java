@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Restaurant;
 import grapevine.client.text.RestaurantsText;
 import java.util.List;
@@ -17,7 +17,7 @@ final class FavouriteCommand {
       name = "favourite",
       description = "Keep a list of your favourite restaurants.",
       footer = {"  grapevine favourite add RESTAURANT", "  grapevine favourite list"})
-  static void favourite(@Mixin Invocation user) {
+  static void favourite(@Mixin CommandContext user) {
     user.askForSubcommand("choose add, remove or list");
   }
 
@@ -52,7 +52,7 @@ final class FavouriteCommand {
         });
   }
 
-  private static String outcome(Answer answer) {
+  private static String outcome(ApiResponse answer) {
     record Favourite(boolean favourite) {}
     return answer.as(Favourite.class).favourite()
         ? "Added to favourites."

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
-import grapevine.client.json.Answer;
-import grapevine.client.json.Codec;
+import grapevine.client.json.ApiResponse;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.text.AffectedOrdersText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.KitchenText.Hours;
@@ -58,7 +58,7 @@ final class HoursCommand {
               paramLabel = "MINUTES",
               description = "Stop taking orders this many minutes before closing; 0 for no cut-off.")
           Integer lastOrders,
-      @Mixin RestaurantSetting setting) {
+      @Mixin RestaurantSettingCall setting) {
     setting.showOrChange(
         "hours",
         now -> body(days, dates, lastOrders, now),
@@ -67,7 +67,7 @@ final class HoursCommand {
   }
 
   private static Optional<String> body(
-      List<String> days, List<String> dates, Integer lastOrders, Supplier<Answer> now) {
+      List<String> days, List<String> dates, Integer lastOrders, Supplier<ApiResponse> now) {
     if (days == null && dates == null && lastOrders == null) {
       return Optional.empty();
     }
@@ -81,7 +81,7 @@ final class HoursCommand {
       all.putAll(given);
       all.values().removeIf(Objects::isNull);
     }
-    return Optional.of(Codec.write(new Hours(days == null ? kept.hours() : week, all, lastOrders)));
+    return Optional.of(JsonCodec.write(new Hours(days == null ? kept.hours() : week, all, lastOrders)));
   }
 
   private static Map<String, List<List<String>>> week(List<String> days) {

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ final class JsonOption {
  * Formats a response as lines of text.
  */
   interface Text {
-    List<String> of(Screen screen, Answer answer);
+    List<String> of(Screen screen, ApiResponse answer);
   }
 
   @Option(names = "--json", description = "Print the raw JSON response, even for an error.")
@@ -26,9 +26,9 @@ final class JsonOption {
   }
 
   /** Prints the answer. A failure is thrown again, so that the caller can explain it on stderr. */
-  Answer print(Screen screen, Supplier<Answer> ask, Text text) {
+  ApiResponse print(Screen screen, Supplier<ApiResponse> ask, Text text) {
     try {
-      Answer answer = ask.get();
+      ApiResponse answer = ask.get();
       if (json) {
         screen.line(answer.json());
       } else {

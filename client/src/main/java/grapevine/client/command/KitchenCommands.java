@@ -6,9 +6,9 @@ import grapevine.client.console.TicketDispatcher;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.TakingsText;
-import grapevine.client.ticket.Paper;
+import grapevine.client.ticket.PaperWidth;
 import grapevine.client.ticket.PrinterPort;
-import grapevine.client.ticket.Ticket;
+import grapevine.client.ticket.TicketRenderer;
 import grapevine.client.ticket.TicketPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands for a kitchen's orders. Commands that only change an order's status are in {@link MoveCommands}.
+ * The commands for a kitchen's orders. Commands that only change an order's status are in {@link OrderStatusCommands}.
  */
 final class KitchenCommands {
 
@@ -67,7 +67,7 @@ final class KitchenCommands {
             }
             return new KitchenConsole(api, prompt, screen, restaurant.id(), Optional.empty()).run();
           }
-          Ticket ticket = new Ticket(paper(paper));
+          TicketRenderer ticket = new TicketRenderer(paper(paper));
           PrinterPort port = UsageException.ifRefused(() -> PrinterPort.of(printer));
           screen.paragraph("Tickets go to " + port.name() + ".");
           Consumer<String> news = text -> screen.wrap(text).forEach(prompt::print);
@@ -79,10 +79,10 @@ final class KitchenCommands {
         });
   }
 
-  private static Paper paper(String paper) {
+  private static PaperWidth paper(String paper) {
     return switch (paper == null ? "80" : paper) {
-      case "58", "58mm" -> Paper.MM_58;
-      case "80", "80mm" -> Paper.MM_80;
+      case "58", "58mm" -> PaperWidth.MM_58;
+      case "80", "80mm" -> PaperWidth.MM_80;
       default -> throw new UsageException("--paper must be 58 or 80");
     };
   }

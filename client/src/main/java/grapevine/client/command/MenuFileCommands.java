@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.MenuFileText;
@@ -77,7 +77,7 @@ final class MenuFileCommands {
             .withOptionalParameter("prices", prices)
             .withOptionalParameter("replace", isWhole ? true : null)
             .withOptionalParameter("sheet", sheet);
-    Answer answer =
+    ApiResponse answer =
         call.run(
             api -> send(api, upload), isDryRun ? MenuFileText::understood : MenuFileText::imported);
     return (MenuFileText.isRefused(answer) ? ExitCode.REFUSED : ExitCode.DONE).number();
@@ -96,7 +96,7 @@ final class MenuFileCommands {
     }
   }
 
-  private static Answer send(Connection api, Request upload) {
+  private static ApiResponse send(Connection api, Request upload) {
     try {
       return api.send(upload);
     } catch (GrapevineException e) {
@@ -143,7 +143,7 @@ final class MenuFileCommands {
             call.screen().out().writeBytes(menu);
             call.screen().out().flush();
           }
-          return new Answer(new String(menu, StandardCharsets.UTF_8), false);
+          return new ApiResponse(new String(menu, StandardCharsets.UTF_8), false);
         },
         (screen, answer) ->
             file == null ? List.of() : List.of(screen.good("Wrote the menu to " + file + ".")));

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Message;
 import grapevine.client.request.Requests;
 import grapevine.client.text.MessageText;
@@ -25,7 +25,7 @@ final class MessageCommand {
         "  grapevine message send --order ORDER \"No onions, please\"",
         "  grapevine message list --unread"
       })
-  static void message(@Mixin Invocation user) {
+  static void message(@Mixin CommandContext user) {
     user.askForSubcommand("choose send, list or read");
   }
 
@@ -125,7 +125,7 @@ final class MessageCommand {
       @Mixin ApiWrite call) {
     record MarkedAsRead(List<String> ids) {}
     call.confirm(
-        Request.post("/v1/messages/read").withJson(Codec.write("ids", ids)),
+        Request.post("/v1/messages/read").withJson(JsonCodec.write("ids", ids)),
         answer -> "Read: " + answer.as(MarkedAsRead.class).ids().size());
   }
 }

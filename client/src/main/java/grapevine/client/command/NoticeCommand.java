@@ -16,7 +16,7 @@ final class NoticeCommand {
       name = "notice",
       description = "Post to the notice board, or read it.",
       footer = {"  grapevine notice post \"Closed on Monday\"", "  grapevine notice list"})
-  static void notice(@Mixin Invocation user) {
+  static void notice(@Mixin CommandContext user) {
     user.askForSubcommand("choose post or list");
   }
 

@@ -1,9 +1,9 @@
 package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.dialogue.PayWord;
-import grapevine.client.dialogue.PaymentWait;
-import grapevine.client.json.Answer;
+import grapevine.client.dialogue.PaymentMethodParser;
+import grapevine.client.dialogue.OnlinePaymentWaiter;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
@@ -17,7 +17,7 @@ final class PayOption {
   @Option(
       names = "--pay",
       paramLabel = "METHOD",
-      description = "Payment method: " + PayWord.ALL + ". Default: at the door.")
+      description = "Payment method: " + PaymentMethodParser.ALL + ". Default: at the door.")
   private String typed;
 
   /** Null if none is given. */
@@ -26,12 +26,12 @@ final class PayOption {
   }
 
   static PaymentMethod method(String argument, String typed) {
-    return PayWord.parse(typed)
-        .orElseThrow(() -> new UsageException(argument + " must be " + PayWord.ALL));
+    return PaymentMethodParser.parse(typed)
+        .orElseThrow(() -> new UsageException(argument + " must be " + PaymentMethodParser.ALL));
   }
 
   /** The order once it no longer waits for its payment. Fails if it has ended unpaid. */
-  static Answer whenPaid(Connection api, Screen screen, Answer answer) {
+  static ApiResponse whenPaid(Connection api, Screen screen, ApiResponse answer) {
     Order unpaid = answer.as(Order.class);
     if (!unpaid.isAwaitingPayment()) {
       return answer;
@@ -39,8 +39,8 @@ final class PayOption {
     screen.notice(
         "The restaurant receives your order once you have paid. To pay at the door instead, press Ctrl-C and type: grapevine pay %s cash (or card)"
             .formatted(unpaid.id()));
-    new PaymentWait(api, screen.err()::println).await(unpaid, () -> false);
-    Answer now = api.send(Requests.order(unpaid.id()));
+    new OnlinePaymentWaiter(api, screen.err()::println).await(unpaid, () -> false);
+    ApiResponse now = api.send(Requests.order(unpaid.id()));
     Order order = now.as(Order.class);
     if (order.isAwaitingPayment() || order.isCalledOff()) {
       throw new GrapevineException(

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
-import grapevine.client.dialogue.PayWord;
-import grapevine.client.json.Codec;
+import grapevine.client.dialogue.PaymentMethodParser;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.PaymentText;
@@ -32,7 +32,7 @@ final class PaymentCommands {
               arity = "0..1",
               paramLabel = "METHOD",
               defaultValue = "online",
-              description = PayWord.ALL + ". Default: online.")
+              description = PaymentMethodParser.ALL + ". Default: online.")
           String typed,
       @Mixin ApiWrite call) {
     PaymentMethod method = PayOption.method("METHOD", typed);
@@ -90,9 +90,9 @@ final class PaymentCommands {
         "List every method that you accept, including cash or card."
       })
   static void payments(
-      @Option(names = "--take", paramLabel = "METHOD", split = ",", description = PayWord.ALL + ".")
+      @Option(names = "--take", paramLabel = "METHOD", split = ",", description = PaymentMethodParser.ALL + ".")
           List<String> methods,
-      @Mixin RestaurantSetting setting) {
+      @Mixin RestaurantSettingCall setting) {
     setting.showOrChange(
         "payments",
         now ->
@@ -103,7 +103,7 @@ final class PaymentCommands {
                             .map(typed -> PayOption.method("--take", typed))
                             .distinct()
                             .toList())
-                .map(methods -> Codec.write("methods", methods)),
+                .map(methods -> JsonCodec.write("methods", methods)),
         PaymentText::ofRestaurant);
   }
 }

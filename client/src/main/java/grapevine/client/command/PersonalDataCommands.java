@@ -3,9 +3,9 @@ package grapevine.client.command;
 import grapevine.api.Request;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.dialogue.Question;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Caller;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.text.ErasureText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +73,7 @@ final class PersonalDataCommands {
           if (file != null) {
             save(file, data);
           }
-          return new Answer(new String(data, StandardCharsets.UTF_8), false);
+          return new ApiResponse(new String(data, StandardCharsets.UTF_8), false);
         },
         (screen, answer) ->
             List.of(file == null ? answer.json() : screen.good("Wrote the data to " + file + ".")));
@@ -104,7 +104,7 @@ final class PersonalDataCommands {
               description = "With --order: erase all of the customer's data, including any account.")
           boolean isWhole,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean isSure,
-      @Mixin ErasureWait wait,
+      @Mixin ErasurePoller wait,
       @Mixin PasswordOptions password,
       @Mixin OperatorOptions operator,
       @Mixin ApiWrite call) {
@@ -134,7 +134,7 @@ final class PersonalDataCommands {
           boolean hasPassword = me != null || (isOwn && password.hasFile());
           String secret = hasPassword ? password.read(terminal, false) : null;
           ErasureRequest wanted = new ErasureRequest(secret, account, orders, orders == null ? null : isWhole);
-          Request request = Request.post("/v1/erasures").withJson(Codec.write(wanted));
+          Request request = Request.post("/v1/erasures").withJson(JsonCodec.write(wanted));
           return api.send(asOperator.apply(request).withKey(call.announceKey()));
         });
   }
@@ -155,9 +155,9 @@ final class PersonalDataCommands {
               names = "--forget",
               description = "For your own erasure: delete your input history, and your session when it completes.")
           boolean isOwn,
-      @Mixin ErasureWait wait,
+      @Mixin ErasurePoller wait,
       @Mixin ApiCall call) {
-    return wait.show(call, isOwn, api -> api.send(ErasureWait.look(id)));
+    return wait.show(call, isOwn, api -> api.send(ErasurePoller.look(id)));
   }
 
   /** An empty value, as from a variable that is not set, must not come to mean the caller. */

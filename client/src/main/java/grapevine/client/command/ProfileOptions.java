@@ -1,6 +1,6 @@
 package grapevine.client.command;
 
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -74,7 +74,7 @@ final class ProfileOptions {
         Integer radiusMetres,
         List<String> outcodes,
         Integer preparationMinutes) {}
-    return Codec.write(
+    return JsonCodec.write(
         new Profile(
             name,
             filled(cuisines),

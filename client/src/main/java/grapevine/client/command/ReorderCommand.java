@@ -1,9 +1,9 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
-import grapevine.client.json.Printable;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.json.Quote;
 import grapevine.client.json.Reorder;
 import grapevine.client.request.Connection;
@@ -53,10 +53,10 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     run(this::ask, this::show);
   }
 
-  private Answer ask(Connection api) {
+  private ApiResponse ask(Connection api) {
     Reorder basket = api.send(Request.get("/v1/orders/{id}/basket", order.id())).as(Reorder.class);
     basket.missing().forEach(this::printMissing);
-    Answer before = api.send(Requests.order(order.id()));
+    ApiResponse before = api.send(Requests.order(order.id()));
     to.fillFrom(before.as(Order.class), before.as(Order.Notes.class));
     printDetails();
     if (!place) {
@@ -107,14 +107,14 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     screen().notice("No longer on the menu: " + dish.name() + choice);
   }
 
-  private List<String> show(Screen screen, Answer answer) {
+  private List<String> show(Screen screen, ApiResponse answer) {
     if (place) {
       return OrderText.placed(screen, answer);
     }
     Quote quote = answer.as(Quote.class);
     List<String> lines = new ArrayList<>(QuoteText.whole(screen, quote));
     if (quote.orderable()) {
-      lines.add("To order it again: grapevine reorder " + Printable.clean(order.id()) + " --place");
+      lines.add("To order it again: grapevine reorder " + TextSanitizer.clean(order.id()) + " --place");
     }
     return lines;
   }

@@ -3,7 +3,7 @@ package grapevine.client.command;
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
 import grapevine.client.json.Caller;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Restaurant;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
@@ -41,7 +41,7 @@ final class RestaurantCommand {
         "  grapevine restaurant list",
         "  grapevine restaurant hide RESTAURANT"
       })
-  static void restaurant(@Mixin Invocation user) {
+  static void restaurant(@Mixin CommandContext user) {
     user.askForSubcommand("choose add, edit, list, show, hide or unhide");
   }
 
@@ -153,7 +153,7 @@ final class RestaurantCommand {
 
   private static void setListed(ApiWrite call, String id, boolean isListed) {
     call.write(
-        Requests.changeSetting(id, "listed", Codec.write("listed", isListed)),
+        Requests.changeSetting(id, "listed", JsonCodec.write("listed", isListed)),
         (screen, answer) ->
             answer.as(Listed.class).listed()
                 ? List.of(screen.good("Listed: customers can find this restaurant."))

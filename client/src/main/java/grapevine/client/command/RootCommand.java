@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.dialogue.Interrupted;
+import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.ProblemText;
 import java.io.PrintWriter;
@@ -21,7 +21,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "grapevine",
     mixinStandardHelpOptions = true,
-    versionProvider = ReleaseText.class,
+    versionProvider = VersionProvider.class,
     description = "Order food from restaurants near you.",
     footerHeading = "%nExamples:%n",
     footer = {
@@ -61,19 +61,19 @@ public final class RootCommand implements Runnable {
           new Entry(AccountCommand.class, "name"),
           new Entry(DeliveryCommands.class, "claim"),
           new Entry(DeliveryCommands.class, "release"),
-          new Entry(LimitCommands.class, "stock"),
-          new Entry(LimitCommands.class, "slots"),
+          new Entry(OrderLimitCommands.class, "stock"),
+          new Entry(OrderLimitCommands.class, "slots"),
           new Entry(RestaurantCommand.class, "restaurant")
               .with("add", "edit", "list", "show", "hide", "unhide"),
           new Entry(DishCommand.class, "dish")
               .with("add", "edit", "on", "off", "list")
               .with(MenuFileCommands.class, "import", "export"),
           new Entry(HoursCommand.class, "hours"),
-          new Entry(LimitCommands.class, "pause"),
-          new Entry(LimitCommands.class, "resume"),
+          new Entry(OrderLimitCommands.class, "pause"),
+          new Entry(OrderLimitCommands.class, "resume"),
           new Entry(TermsCommand.class, "terms"),
           new Entry(PaymentCommands.class, "payments"),
-          new Entry(LimitCommands.class, "voucher"),
+          new Entry(OrderLimitCommands.class, "voucher"),
           new Entry(AccountCommand.class, "account")
               .with("create", "list", "delete", "own")
               .with(PersonalDataCommands.class, "export", "erase", "erasure"),
@@ -85,17 +85,17 @@ public final class RootCommand implements Runnable {
           new Entry(KitchenCommands.class, "inbox"),
           new Entry(KitchenCommands.class, "takings"),
           new Entry(PaymentCommands.class, "refund"),
-          new Entry(MoveCommands.class, "accept"),
-          new Entry(MoveCommands.class, "reject"),
-          new Entry(MoveCommands.class, "prepare"),
-          new Entry(MoveCommands.class, "delay"),
+          new Entry(OrderStatusCommands.class, "accept"),
+          new Entry(OrderStatusCommands.class, "reject"),
+          new Entry(OrderStatusCommands.class, "prepare"),
+          new Entry(OrderStatusCommands.class, "delay"),
           new Entry(KitchenCommands.class, "shorten"),
-          new Entry(MoveCommands.class, "ready"),
-          new Entry(MoveCommands.class, "collect"),
+          new Entry(OrderStatusCommands.class, "ready"),
+          new Entry(OrderStatusCommands.class, "collect"),
           new Entry(DeliveryCommands.class, "deliveries"),
-          new Entry(MoveCommands.class, "pick-up"),
-          new Entry(MoveCommands.class, "deliver"),
-          new Entry(MoveCommands.class, "fail"),
+          new Entry(OrderStatusCommands.class, "pick-up"),
+          new Entry(OrderStatusCommands.class, "deliver"),
+          new Entry(OrderStatusCommands.class, "fail"),
           new Entry(MessageCommand.class, "message").with("send", "list", "read"),
           new Entry(NoticeCommand.class, "notice").with("post", "list"),
           new Entry(OrderCommands.class, "review"),
@@ -169,7 +169,7 @@ public final class RootCommand implements Runnable {
     if (failure instanceof UsageException) {
       return usageError(command, failure);
     }
-    if (failure instanceof Interrupted) {
+    if (failure instanceof PromptInterrupted) {
       terminal.screen().notice("Interrupted. Nothing was changed.");
       return ExitCode.INTERRUPTED.number();
     }

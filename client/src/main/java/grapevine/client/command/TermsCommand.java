@@ -1,6 +1,6 @@
 package grapevine.client.command;
 
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.KitchenText.Band;
 import grapevine.client.text.KitchenText.Terms;
@@ -48,7 +48,7 @@ final class TermsCommand {
               paramLabel = "ZONE",
               description = "Surcharge and minimum order beyond a distance; repeatable; none to remove all.")
           List<String> zones,
-      @Mixin RestaurantSetting setting) {
+      @Mixin RestaurantSettingCall setting) {
     setting.showOrChange(
         "terms",
         now -> {
@@ -65,7 +65,7 @@ final class TermsCommand {
                   ? new Terms(
                       minimumPence, fees.stream().map(TermsCommand::band).toList(), given, null)
                   : new Terms(kept.minimumOrderPence(), kept.bands(), given, null);
-          return Optional.of(Codec.write(terms));
+          return Optional.of(JsonCodec.write(terms));
         },
         (screen, answer) -> KitchenText.terms(screen, answer.as(Terms.class)));
   }

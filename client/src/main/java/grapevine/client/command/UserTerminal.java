@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.client.dialogue.LineSource;
-import grapevine.client.request.WaitDisplay;
+import grapevine.client.request.WaitIndicator;
 import grapevine.client.terminal.LineEditor;
 import grapevine.client.text.Screen;
 import java.io.FileDescriptor;
@@ -27,7 +27,7 @@ public record UserTerminal(
     boolean inputIsTerminal,
     Screen screen,
     Map<String, String> environment,
-    WaitDisplay waitDisplay) {
+    WaitIndicator waitDisplay) {
   private static final int DEFAULT_WIDTH = 80;
   private static final int WIDTH_MIN = 40;
   private static final int WIDTH_MAX = 160;
@@ -47,7 +47,7 @@ public record UserTerminal(
             terminalOut ? width(environment, terminalIn) : DEFAULT_WIDTH,
             colour,
             !terminalOut || speaksUtf8(environment) ? "\u00a3" : "GBP ");
-    WaitDisplay waitDisplay = new WaitDisplay(screen.err(), isTerminal(2));
+    WaitIndicator waitDisplay = new WaitIndicator(screen.err(), isTerminal(2));
     waitDisplay.reportOnInterrupt();
     boolean canEdit = terminalIn && terminalOut;
     return new UserTerminal(

@@ -2,9 +2,9 @@ package grapevine.client.console;
 
 import grapevine.api.Subscription;
 import grapevine.client.dialogue.Prompt;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
-import grapevine.client.request.Area;
+import grapevine.client.request.CourierArea;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AreaText;
@@ -16,7 +16,7 @@ public final class CourierConsole extends OrderConsole {
   /** As many as the stream sends. */
   private static final int OFFERS_MAX = 50;
 
-  private final Optional<Area> area;
+  private final Optional<CourierArea> area;
 
   /** The area as the front end has taken it; empty for all places. */
   private String where = "";
@@ -24,10 +24,10 @@ public final class CourierConsole extends OrderConsole {
   /**
    * @param area empty for the offers of all places
    */
-  public CourierConsole(Connection api, Prompt prompt, Screen screen, Optional<Area> area) {
-    super("courier", api, prompt, screen, new Board());
+  public CourierConsole(Connection api, Prompt prompt, Screen screen, Optional<CourierArea> area) {
+    super("courier", api, prompt, screen, new OrderBoard());
     this.area = area;
-    add(Command.ofOrder("claim", "N", "claim a delivery", moves::claim));
+    add(ConsoleCommand.ofOrder("claim", "N", "claim a delivery", moves::claim));
     add(moves.plain("release", "release a delivery that you claimed"));
     add(moves.plain("pick-up", "mark it as on its way"));
     add(moves.plain("deliver", "mark it as delivered"));
@@ -41,16 +41,16 @@ public final class CourierConsole extends OrderConsole {
 
   @Override
   void open() {
-    Answer offers =
+    ApiResponse offers =
         area.map(near -> near.offers(api, OFFERS_MAX, null))
             .orElseGet(() -> api.send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
     where = area.map(near -> " " + AreaText.of(near, offers) + ",").orElse("");
     into("offered").accept(offers.asPageOf(Order.class));
-    into(Board.YOURS).accept(api.whole(Requests.deliveries(true)));
+    into(OrderBoard.YOURS).accept(api.whole(Requests.deliveries(true)));
   }
 
   @Override
   Subscription follow() {
-    return api.followDeliveries(area, into("offered"), into(Board.YOURS), this::ended);
+    return api.followDeliveries(area, into("offered"), into(OrderBoard.YOURS), this::ended);
   }
 }

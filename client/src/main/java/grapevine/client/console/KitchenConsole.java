@@ -4,14 +4,14 @@ import grapevine.api.GrapevineException;
 import grapevine.api.Request;
 import grapevine.api.Subscription;
 import grapevine.client.dialogue.Prompt;
-import grapevine.client.dialogue.Selection;
-import grapevine.client.json.Answer;
-import grapevine.client.json.Codec;
+import grapevine.client.dialogue.ListSelection;
+import grapevine.client.json.ApiResponse;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
 import grapevine.client.json.Message;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
-import grapevine.client.json.Printable;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AffectedOrdersText;
@@ -34,7 +34,7 @@ public final class KitchenConsole extends OrderConsole {
 
   private final Optional<TicketDispatcher> printing;
   private final KitchenOrders orders;
-  private final OrderMessages messages;
+  private final OrderMessagePoller messages;
 
   /**
    * @param printing prints the tickets; empty for none
@@ -45,13 +45,13 @@ public final class KitchenConsole extends OrderConsole {
       Screen screen,
       String restaurant,
       Optional<TicketDispatcher> printing) {
-    super("kitchen", api, prompt, screen, Board.ofKitchen());
+    super("kitchen", api, prompt, screen, OrderBoard.ofKitchen());
     this.restaurant = restaurant;
     this.printing = printing;
     this.orders = new KitchenOrders(this::see);
 
     this.messages =
-        new OrderMessages(
+        new OrderMessagePoller(
             board,
             id -> api.send(firstPage(Requests.orderMessages(id))).asPageOf(Message.class),
             this::print);
@@ -62,22 +62,22 @@ public final class KitchenConsole extends OrderConsole {
     add(moves.withTime("delay", "change the time until it is ready", true));
     add(moves.plain("ready", "mark it as ready to be picked up"));
     add(
-        Command.ofOrder(
+        ConsoleCommand.ofOrder(
             "less",
             "N LINE LEFT",
             "take a dish off: less 3 2 0 leaves none of line 2",
             moves::less));
-    add(Command.of("later", "", "list the orders for later", none -> listLater()));
+    add(ConsoleCommand.of("later", "", "list the orders for later", none -> listLater()));
 
     add(moves.plain("collect", "mark it as collected by the customer"));
     add(
-        Command.ofDish(
+        ConsoleCommand.ofDish(
             "stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
-    add(Command.ofDish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
-    add(Command.ofDish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
-    add(Command.of("pause", "45m|tomorrow", "pause new orders", this::pause));
+    add(ConsoleCommand.ofDish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
+    add(ConsoleCommand.ofDish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
+    add(ConsoleCommand.of("pause", "45m|tomorrow", "pause new orders", this::pause));
 
-    add(Command.of("resume", "", "take orders again", none -> until(null)));
+    add(ConsoleCommand.of("resume", "", "take orders again", none -> until(null)));
   }
 
   private static Request firstPage(Request list) {
@@ -86,7 +86,7 @@ public final class KitchenConsole extends OrderConsole {
 
   @Override
   String title() {
-    return "The kitchen of " + Printable.clean(restaurant);
+    return "The kitchen of " + TextSanitizer.clean(restaurant);
   }
 
   @Override
@@ -113,7 +113,7 @@ public final class KitchenConsole extends OrderConsole {
   }
 
   private List<String> listLater() {
-    Answer page = api.send(firstPage(Requests.inbox(restaurant, "later")));
+    ApiResponse page = api.send(firstPage(Requests.inbox(restaurant, "later")));
     return OrderText.list(screen, page.asPageOf(Order.class));
   }
 
@@ -176,7 +176,7 @@ public final class KitchenConsole extends OrderConsole {
   }
 
   private String dishId(String typed) {
-    Selection chosen = Selection.of(typed.strip(), dishes());
+    ListSelection chosen = ListSelection.of(typed.strip(), dishes());
     if (chosen.index().isPresent()) {
       return dishes.get(chosen.index().getAsInt()).id();
     }
@@ -184,14 +184,14 @@ public final class KitchenConsole extends OrderConsole {
         .map(dish -> dish.id())
         .filter(typed.strip()::equals)
         .findFirst()
-        .orElseThrow(() -> new Command.UsageError(chosen.advice("a dish", dishes.size())));
+        .orElseThrow(() -> new ConsoleCommand.UsageError(chosen.advice("a dish", dishes.size())));
   }
 
   private List<String> stock(String arguments) {
     int space = arguments.lastIndexOf(' ');
     String count = arguments.substring(space + 1);
     if (space < 0 || !Requests.isPortions(count)) {
-      throw new Command.UsageError("How many are left?");
+      throw new ConsoleCommand.UsageError("How many are left?");
     }
     String id = dishId(arguments.substring(0, space));
 
@@ -220,7 +220,7 @@ public final class KitchenConsole extends OrderConsole {
   private List<String> until(String instant) {
 
     return moves.write(
-        Requests.changeSetting(restaurant, "pause", Codec.write("until", instant)),
+        Requests.changeSetting(restaurant, "pause", JsonCodec.write("until", instant)),
         answer -> AffectedOrdersText.below(KitchenText.pause(screen, answer), screen, answer));
   }
 }

@@ -2,7 +2,7 @@ package grapevine.client.console;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
@@ -28,14 +28,14 @@ final class OrderActions {
  * A write request, with the code that sends it and formats its response.
  */
   private record Write(
-      Request request, Function<Request, Answer> send, Function<Answer, List<String>> show) {}
+      Request request, Function<Request, ApiResponse> send, Function<ApiResponse, List<String>> show) {}
 
   private final Connection api;
-  private final Board board;
+  private final OrderBoard board;
   private final Screen screen;
   private Optional<Write> unknown = Optional.empty();
 
-  OrderActions(Connection api, Board board, Screen screen) {
+  OrderActions(Connection api, OrderBoard board, Screen screen) {
     this.api = api;
     this.board = board;
     this.screen = screen;
@@ -46,8 +46,8 @@ final class OrderActions {
   }
 
   /** A command that only needs the number of an order. */
-  Command plain(String name, String description) {
-    return Command.ofOrder(name, "N", description, number -> move(name, id(number), Move.PLAIN));
+  ConsoleCommand plain(String name, String description) {
+    return ConsoleCommand.ofOrder(name, "N", description, number -> move(name, id(number), Move.PLAIN));
   }
 
   List<String> claim(String number) {
@@ -57,7 +57,7 @@ final class OrderActions {
             Requests.move(id, "claim", Move.PLAIN), request -> claim(id, request), this::moved));
   }
 
-  private Answer claim(String id, Request request) {
+  private ApiResponse claim(String id, Request request) {
     board.claiming(id);
     try {
       return api.send(request);
@@ -67,19 +67,19 @@ final class OrderActions {
     }
   }
 
-  Command withReason(String name, String description) {
-    return Command.ofOrder(name, "N REASON", description, typed -> moveWithReason(name, typed));
+  ConsoleCommand withReason(String name, String description) {
+    return ConsoleCommand.ofOrder(name, "N REASON", description, typed -> moveWithReason(name, typed));
   }
 
   private List<String> moveWithReason(String name, String arguments) {
     if (rest(arguments).isEmpty()) {
-      throw new Command.UsageError("Give a reason; the customer sees it.");
+      throw new ConsoleCommand.UsageError("Give a reason; the customer sees it.");
     }
     return move(name, id(first(arguments)), new Move(null, rest(arguments)));
   }
 
-  Command withTime(String name, String description, boolean isNeeded) {
-    return Command.ofOrder(
+  ConsoleCommand withTime(String name, String description, boolean isNeeded) {
+    return ConsoleCommand.ofOrder(
         name,
         isNeeded ? "N 25m" : "N [25m]",
         description,
@@ -94,7 +94,7 @@ final class OrderActions {
   List<String> less(String arguments) {
     String line = rest(arguments);
     if (!line.matches("[1-9][0-9]? +[0-9]{1,2}")) {
-      throw new Command.UsageError("Give an order line and its new quantity.");
+      throw new ConsoleCommand.UsageError("Give an order line and its new quantity.");
     }
     String[] numbers = line.split(" +", -1);
     Map<Integer, Integer> left = Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
@@ -103,14 +103,14 @@ final class OrderActions {
 
   static Instant time(String text, Duration longest) {
     return RelativeTime.instant(text, longest, Instant.now())
-        .orElseThrow(() -> new Command.UsageError("Give a time like 25m or 1h10m."));
+        .orElseThrow(() -> new ConsoleCommand.UsageError("Give a time like 25m or 1h10m."));
   }
 
   private List<String> move(String name, String id, Move body) {
     return write(Requests.move(id, name, body), this::moved);
   }
 
-  private List<String> moved(Answer answer) {
+  private List<String> moved(ApiResponse answer) {
     Order order = answer.as(Order.class);
     board.put(order);
     // The board will not report what this answer has changed.
@@ -119,13 +119,13 @@ final class OrderActions {
     return due.isEmpty() ? List.of(progress) : List.of(progress, due);
   }
 
-  List<String> write(Request request, Function<Answer, List<String>> show) {
+  List<String> write(Request request, Function<ApiResponse, List<String>> show) {
     return write(new Write(request, api::send, show));
   }
 
   private List<String> write(Write write) {
     if (isUnknown()) {
-      throw new Command.UsageError("The last command got no response. Type \"again\" to retry it first.");
+      throw new ConsoleCommand.UsageError("The last command got no response. Type \"again\" to retry it first.");
     }
     return send(write);
   }
@@ -136,7 +136,7 @@ final class OrderActions {
 
   private List<String> send(Write attempt) {
     try {
-      Answer answer = attempt.send().apply(attempt.request());
+      ApiResponse answer = attempt.send().apply(attempt.request());
       unknown = Optional.empty();
       return attempt.show().apply(answer);
     } catch (GrapevineException failure) {
@@ -180,12 +180,12 @@ final class OrderActions {
     return board
         .order(number.strip())
         .map(Order::id)
-        .orElseThrow(() -> new Command.UsageError("There is no order with this number."));
+        .orElseThrow(() -> new ConsoleCommand.UsageError("There is no order with this number."));
   }
 
   /** Prints an order again, as the kitchen needs it, or for the bag. */
-  Command print(TicketDispatcher printing) {
-    return Command.ofOrder(
+  ConsoleCommand print(TicketDispatcher printing) {
+    return ConsoleCommand.ofOrder(
         "print",
         "N [bag]",
         "reprint an order's kitchen ticket or bag ticket",

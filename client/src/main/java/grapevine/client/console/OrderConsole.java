@@ -2,10 +2,10 @@ package grapevine.client.console;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Subscription;
-import grapevine.client.dialogue.Interrupted;
+import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.dialogue.Question;
-import grapevine.client.dialogue.Reply;
+import grapevine.client.dialogue.PromptReply;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.request.Connection;
@@ -24,25 +24,25 @@ public abstract class OrderConsole {
   final Connection api;
 
   final Screen screen;
-  final Board board;
+  final OrderBoard board;
   final OrderActions moves;
   private final Prompt prompt;
 
   /** The text of the prompt. */
   private final String name;
 
-  private final List<Command> commands = new ArrayList<>();
+  private final List<ConsoleCommand> commands = new ArrayList<>();
   private boolean isOver;
 
-  OrderConsole(String name, Connection api, Prompt prompt, Screen screen, Board board) {
+  OrderConsole(String name, Connection api, Prompt prompt, Screen screen, OrderBoard board) {
     this.name = name;
     this.api = api;
     this.board = board;
     this.prompt = prompt;
     this.screen = screen;
     this.moves = new OrderActions(api, board, screen);
-    commands.add(Command.of("list", "", "list the orders", a -> board.lines(screen)));
-    commands.add(Command.ofOrder("show", "N", "show an order in full", moves::show));
+    commands.add(ConsoleCommand.of("list", "", "list the orders", a -> board.lines(screen)));
+    commands.add(ConsoleCommand.ofOrder("show", "N", "show an order in full", moves::show));
   }
 
   /** The heading. */
@@ -62,7 +62,7 @@ public abstract class OrderConsole {
     return List.of();
   }
 
-  final void add(Command command) {
+  final void add(ConsoleCommand command) {
     commands.add(command);
   }
 
@@ -87,7 +87,7 @@ public abstract class OrderConsole {
   }
 
   public final ExitCode run() {
-    commands.add(Command.of("again", "", "retry a command that got no response", moves::again));
+    commands.add(ConsoleCommand.of("again", "", "retry a command that got no response", moves::again));
     open();
     screen.line(screen.bold(title()));
     screen.paragraph("New orders appear automatically. Type ? for help, q to quit. Tab completes.");
@@ -95,7 +95,7 @@ public abstract class OrderConsole {
     Subscription stream = follow();
     try {
       return talk();
-    } catch (Interrupted e) {
+    } catch (PromptInterrupted e) {
       return end(ExitCode.INTERRUPTED);
     } finally {
       stream.close();
@@ -106,7 +106,7 @@ public abstract class OrderConsole {
   private ExitCode talk() {
     Question question = new Question(name, help(), this::completions, true);
     while (true) {
-      Reply reply = prompt.ask(question);
+      PromptReply reply = prompt.ask(question);
       if (reply.isBack()) {
         screen.paragraph("You cannot go back from here. Type q to quit.");
       } else if (!reply.isText()) {
@@ -130,7 +130,7 @@ public abstract class OrderConsole {
 
   private void execute(String typed) {
     String[] parts = typed.split(" +", 2);
-    List<Command> found =
+    List<ConsoleCommand> found =
         commands.stream().filter(each -> each.name().equalsIgnoreCase(parts[0])).toList();
     if (found.isEmpty()) {
       found = commands.stream().filter(each -> each.name().startsWith(parts[0])).toList();
@@ -139,11 +139,11 @@ public abstract class OrderConsole {
       screen.paragraph("Unknown command: " + parts[0] + ". Type ? for help.");
       return;
     }
-    Command command = found.get(0);
+    ConsoleCommand command = found.get(0);
     boolean wasUnknown = moves.isUnknown();
     try {
       command.action().run(parts.length == 2 ? parts[1] : "").forEach(screen::line);
-    } catch (Command.UsageError e) {
+    } catch (ConsoleCommand.UsageError e) {
       screen.paragraph(e.getMessage() + " Use: " + command.name() + " " + command.usage());
     } catch (GrapevineException failure) {
       ProblemText.lines(screen, failure).forEach(screen::line);
@@ -156,7 +156,7 @@ public abstract class OrderConsole {
 
   private String help() {
     StringBuilder help = new StringBuilder();
-    for (Command command : commands) {
+    for (ConsoleCommand command : commands) {
       help.append((command.name() + " " + command.usage()).strip())
           .append(": ")
           .append(command.description())
@@ -167,7 +167,7 @@ public abstract class OrderConsole {
 
   private List<String> completions(String typed) {
     List<String> lines = new ArrayList<>();
-    for (Command command : commands) {
+    for (ConsoleCommand command : commands) {
       if (!typed.startsWith(command.name() + " ")) {
         lines.add(command.name());
         continue;

@@ -4,7 +4,7 @@ import grapevine.client.json.Dish;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.text.OrderText;
-import grapevine.client.ticket.Ticket;
+import grapevine.client.ticket.TicketRenderer;
 import grapevine.client.ticket.TicketPrinter;
 import grapevine.common.LruMaps;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class TicketDispatcher {
   private static final int REMEMBERED_MAX = 2_000;
 
   private final TicketPrinter printer;
-  private final Ticket ticket;
+  private final TicketRenderer ticket;
   private final Consumer<String> news;
   private boolean isOpen;
 
@@ -30,7 +30,7 @@ public final class TicketDispatcher {
   /**
    * @param news is told which dishes the numbers on a ticket stand for
    */
-  public TicketDispatcher(TicketPrinter printer, Ticket ticket, Consumer<String> news) {
+  public TicketDispatcher(TicketPrinter printer, TicketRenderer ticket, Consumer<String> news) {
     this.printer = printer;
     this.ticket = ticket;
     this.news = news;

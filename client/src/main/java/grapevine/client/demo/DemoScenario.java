@@ -2,9 +2,9 @@ package grapevine.client.demo;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Cluster;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
 import grapevine.client.json.Menu;
 import grapevine.client.json.Order;
@@ -49,11 +49,11 @@ public final class DemoScenario {
   private static final long POLL_MILLIS = 50;
 
   private final DemoCluster stage;
-  private final Narrator narrator;
-  private final Person ann;
-  private final Person bella;
-  private final Person rita;
-  private final Person tom;
+  private final DemoNarrator narrator;
+  private final DemoUser ann;
+  private final DemoUser bella;
+  private final DemoUser rita;
+  private final DemoUser tom;
 
   private Restaurant restaurant;
   private String orderId;
@@ -63,22 +63,22 @@ public final class DemoScenario {
    */
   public DemoScenario(DemoCluster stage, Screen screen, Duration pace) {
     this.stage = stage;
-    this.narrator = new Narrator(screen, pace);
+    this.narrator = new DemoNarrator(screen, pace);
     ann = person("Ann", 1, ANNS_DEVICE);
     bella = person("Bella", 2, "bella");
     rita = person("Rita", 1, "rita");
     tom = person("Tom", 2, "tom");
   }
 
-  private Person person(String name, int frontEnd, String device) {
-    return Person.on(stage, name, frontEnd, device, narrator);
+  private DemoUser person(String name, int frontEnd, String device) {
+    return DemoUser.on(stage, name, frontEnd, device, narrator);
   }
 
   /** Throws {@link DemoFailed} or {@link GrapevineException} if Grapevine breaks a promise. */
   public void tell() {
     beforeTheEvening();
     annOrders();
-    try (OrderScreen screen = new OrderScreen(ann, orderId, narrator)) {
+    try (DemoOrderWatcher screen = new DemoOrderWatcher(ann, orderId, narrator)) {
       screen.await("PLACED");
       theKitchenAnswers(screen);
       aReplicaManagerDies(screen);
@@ -107,7 +107,7 @@ public final class DemoScenario {
             .orElseThrow(() -> new DemoFailed("No restaurant is open near " + POSTCODE));
     signUp(bella, "RESTAURANT");
     bella.send(
-        Requests.changeSetting(restaurant.id(), "owner", Codec.write("account", bella.name()))
+        Requests.changeSetting(restaurant.id(), "owner", JsonCodec.write("account", bella.name()))
             .withCredential(stage.credential()));
     narrator.tells("Bella", "gets an account and runs " + restaurant.name() + ".");
     signUp(rita, "COURIER");
@@ -115,7 +115,7 @@ public final class DemoScenario {
     narrator.tells("Rita, Tom", "sign up as couriers, each at a different front end.");
   }
 
-  private void signUp(Person person, String role) {
+  private void signUp(DemoUser person, String role) {
     Request create = Requests.createAccount(person.name(), PASSWORD, role);
     person.send("RESTAURANT".equals(role) ? create.withCredential(stage.credential()) : create);
     person.api().logIn(person.name(), PASSWORD);
@@ -147,7 +147,7 @@ public final class DemoScenario {
     List<Supplier<Order>> posts = new ArrayList<>();
     for (int i = 0; i < POSTS; i++) {
       // All tabs share one session, so she is one guest.
-      Person tab = person(ann.name(), 1 + i % 2, ANNS_DEVICE);
+      DemoUser tab = person(ann.name(), 1 + i % 2, ANNS_DEVICE);
       posts.add(() -> tab.send(place).as(Order.class));
     }
     long start = System.nanoTime();
@@ -165,7 +165,7 @@ public final class DemoScenario {
     return id;
   }
 
-  private void theKitchenAnswers(OrderScreen screen) {
+  private void theKitchenAnswers(DemoOrderWatcher screen) {
     narrator.act("In the kitchen");
     Request open = Requests.inbox(restaurant.id(), "open");
     // Her token does not name the order, so it may still be on its way by gossip.
@@ -190,7 +190,7 @@ public final class DemoScenario {
     screen.await("PREPARING");
   }
 
-  private void aReplicaManagerDies(OrderScreen screen) {
+  private void aReplicaManagerDies(DemoOrderWatcher screen) {
     narrator.act("A replica manager is killed");
     stage.kill(VICTIM);
     narrator.tells(VICTIM, "is killed without warning (kill -9).");
@@ -205,15 +205,15 @@ public final class DemoScenario {
     screen.await("READY");
   }
 
-  private void twoCouriers(OrderScreen screen) {
+  private void twoCouriers(DemoOrderWatcher screen) {
     narrator.act("Two couriers, one delivery");
-    List<Person> couriers = List.of(rita, tom);
+    List<DemoUser> couriers = List.of(rita, tom);
     List<Supplier<Boolean>> claims = new ArrayList<>();
     couriers.forEach(courier -> claims.add(() -> isClaimedBy(courier)));
     List<Boolean> won = atOnce(claims);
     DemoFailed.unless(!won.get(0).equals(won.get(1)), "The claims were answered " + won);
-    Person winner = couriers.get(won.indexOf(true));
-    Person loser = couriers.get(won.indexOf(false));
+    DemoUser winner = couriers.get(won.indexOf(true));
+    DemoUser loser = couriers.get(won.indexOf(false));
     narrator.tells(
         winner.name(),
         "and %s claim the delivery at the same moment, at two front ends, while %s is down: %s gets it, and %s is refused."
@@ -229,7 +229,7 @@ public final class DemoScenario {
     DemoFailed.unless(screen.statuses().equals(shown), "The screen showed " + screen.statuses());
   }
 
-  private boolean isClaimedBy(Person courier) {
+  private boolean isClaimedBy(DemoUser courier) {
     try {
       move(courier, "claim");
       return true;
@@ -268,7 +268,7 @@ public final class DemoScenario {
     bella.send(Requests.message(ann.name(), "You forgot your voucher"));
     bella.send(Requests.text("Closed on Monday", "/v1/notices"));
     narrator.tells("Bella", "writes to her anyway, and posts on the notice board.");
-    Person phone = person(ann.name(), 2, "ann-phone");
+    DemoUser phone = person(ann.name(), 2, "ann-phone");
     phone.api().logIn(ann.name(), PASSWORD);
     List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
     DemoFailed.unless(
@@ -287,7 +287,7 @@ public final class DemoScenario {
     narrator.tells("cluster", "One order, one courier, nothing lost, nothing duplicated.");
   }
 
-  private void move(Person person, String word) {
+  private void move(DemoUser person, String word) {
     person.send(Requests.move(orderId, word, Requests.Move.PLAIN));
   }
 
@@ -314,16 +314,16 @@ public final class DemoScenario {
         .orElseThrow(() -> new DemoFailed("Every dish has options"));
   }
 
-  private static List<String> own(Person person) {
+  private static List<String> own(DemoUser person) {
     return ids(person.send(Request.get("/v1/orders")));
   }
 
-  private static List<String> ids(Answer orders) {
+  private static List<String> ids(ApiResponse orders) {
     return orders.asPageOf(Order.class).items().stream().map(Order::id).toList();
   }
 
   /** Waits until gossip has brought what others wrote. */
-  private static List<String> awaitTexts(Person reader, Request list, int count) {
+  private static List<String> awaitTexts(DemoUser reader, Request list, int count) {
     record MessageBody(String text) {}
     Supplier<List<MessageBody>> items = () -> reader.send(list).asPageOf(MessageBody.class).items();
     await(() -> items.get().size() >= count, "A message never came");

@@ -1,7 +1,7 @@
 package grapevine.client.demo;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
   private ListedProcess[] processes() {
     String status = run("--status", "--json");
     try {
-      return Codec.read(status, ListedProcess[].class);
+      return JsonCodec.read(status, ListedProcess[].class);
     } catch (GrapevineException e) {
       throw new DemoFailed("launch.sh --status --json said: " + status);
     }

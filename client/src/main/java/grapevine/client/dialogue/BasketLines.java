@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Shows the basket, and changes its lines by their numbers. */
-record BasketLines(Conversation conversation) {
+record BasketLines(DialogueContext conversation) {
 
   void show() {
     Screen screen = conversation.screen();
@@ -40,7 +40,7 @@ record BasketLines(Conversation conversation) {
 
   void change(String line, String quantity) {
     OptionalInt index = index(line);
-    OptionalInt number = Conversation.number(quantity, 1, DishQuestions.QUANTITY_MAX);
+    OptionalInt number = DialogueContext.number(quantity, 1, DishQuestions.QUANTITY_MAX);
     if (index.isEmpty() || number.isEmpty()) {
       conversation.say("Type n, the number of a basket line and the new quantity, as in n 1 3.");
     } else {
@@ -62,7 +62,7 @@ record BasketLines(Conversation conversation) {
   }
 
   /** Asks for the options of a line again. Returns a reply only if the user quits. */
-  Optional<Reply> chooseAgain(String line) {
+  Optional<PromptReply> chooseAgain(String line) {
     OptionalInt index = index(line);
     if (index.isEmpty() || at(index).item().options().isEmpty()) {
       conversation.say("Type o and the number of a basket line with options, as in o 1.");
@@ -77,7 +77,7 @@ record BasketLines(Conversation conversation) {
   }
 
   private OptionalInt index(String line) {
-    OptionalInt number = Conversation.number(line, 1, conversation.draft().basket.size());
+    OptionalInt number = DialogueContext.number(line, 1, conversation.draft().basket.size());
     return number.isEmpty() ? number : OptionalInt.of(number.getAsInt() - 1);
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Shows the menu and fills the basket. */
-record BasketStep(Conversation conversation) {
+record BasketStep(DialogueContext conversation) {
   private static final int LINES_MAX = 50;
   private static final List<String> WORDS =
       List.of("menu", "basket", "remove ", "change ", "options ", "note ", "checkout");
@@ -28,7 +28,7 @@ record BasketStep(Conversation conversation) {
       c (or checkout) shows the bill.\
       """;
 
-  Step run() {
+  DialogueStep run() {
     OrderDraft draft = conversation.draft();
     if (draft.menu == null) {
       draft.menu = conversation.api().send(Requests.menu(draft.restaurant.id())).as(Menu.class);
@@ -36,20 +36,20 @@ record BasketStep(Conversation conversation) {
     showMenu();
     while (true) {
       conversation.screen().line("");
-      Reply reply =
+      PromptReply reply =
           conversation.ask(
               Question.ofWords("Dish, v for basket, c to check out", HELP, completions()));
       if (!reply.isText()) {
-        return conversation.backOrLeave(reply, Step.RESTAURANT);
+        return conversation.backOrLeave(reply, DialogueStep.RESTAURANT);
       }
       if (reply.says("c") || reply.says("checkout")) {
         if (!draft.basket.isEmpty()) {
-          return Step.REVIEW;
+          return DialogueStep.REVIEW;
         }
         conversation.say("The basket is empty: type the number of a dish first.");
         continue;
       }
-      Optional<Reply> ending = act(reply.text());
+      Optional<PromptReply> ending = act(reply.text());
       if (ending.isPresent()) {
         return conversation.leave(ending.get());
       }
@@ -63,7 +63,7 @@ record BasketStep(Conversation conversation) {
   }
 
   /** Carries out what was typed. Returns a reply only if the user quits while choosing options. */
-  private Optional<Reply> act(String text) {
+  private Optional<PromptReply> act(String text) {
     String[] words = text.split(" +", -1);
     BasketLines lines = new BasketLines(conversation);
     String second = words.length > 1 ? words[1] : "";
@@ -83,17 +83,17 @@ record BasketStep(Conversation conversation) {
     return Optional.empty();
   }
 
-  private Optional<Reply> add(String text) {
+  private Optional<PromptReply> add(String text) {
     Screen screen = conversation.screen();
     List<Dish> items = conversation.draft().menu.dishes();
     List<String> names = names();
     String quantity = "";
-    Selection chosen = Selection.of(text, names);
+    ListSelection chosen = ListSelection.of(text, names);
     int space = text.lastIndexOf(' ');
     if (chosen.index().isEmpty() && space > 0) {
-      Selection before = Selection.of(text.substring(0, space).strip(), names);
+      ListSelection before = ListSelection.of(text.substring(0, space).strip(), names);
       String after = text.substring(space + 1);
-      if (Conversation.number(after, 1, DishQuestions.QUANTITY_MAX).isPresent()) {
+      if (DialogueContext.number(after, 1, DishQuestions.QUANTITY_MAX).isPresent()) {
         chosen = before;
         quantity = after;
       }

@@ -14,14 +14,14 @@ import java.util.Set;
  * Asks for the quantity and the options of a dish, then adds it to the basket unless the user goes
  * back.
  */
-record DishQuestions(Conversation conversation, Dish item) {
+record DishQuestions(DialogueContext conversation, Dish item) {
   static final int QUANTITY_MAX = 99;
 
   /** Returns a reply only if the user quits. */
-  Optional<Reply> add(String quantityText) {
-    OptionalInt quantity = Conversation.number(quantityText, 1, QUANTITY_MAX);
+  Optional<PromptReply> add(String quantityText) {
+    OptionalInt quantity = DialogueContext.number(quantityText, 1, QUANTITY_MAX);
     while (quantity.isEmpty()) {
-      Reply reply =
+      PromptReply reply =
           conversation.ask(
               "How many " + item.name() + "? [1]",
               "Type a number from 1 to 99, or press Enter for one.");
@@ -29,10 +29,10 @@ record DishQuestions(Conversation conversation, Dish item) {
         return unlessBack(reply, "Not added.");
       }
       String text = reply.text().isEmpty() ? "1" : reply.text();
-      quantity = Conversation.number(text, 1, QUANTITY_MAX);
+      quantity = DialogueContext.number(text, 1, QUANTITY_MAX);
     }
     List<Dish.Choice> chosen = new ArrayList<>();
-    Optional<Reply> other = chooseAll(chosen);
+    Optional<PromptReply> other = chooseAll(chosen);
     if (other.isPresent()) {
       return unlessBack(other.get(), "Not added.");
     }
@@ -43,9 +43,9 @@ record DishQuestions(Conversation conversation, Dish item) {
   }
 
   /** Asks for the options again and keeps the quantity. Returns a reply only if the user quits. */
-  Optional<Reply> chooseAgain(int line) {
+  Optional<PromptReply> chooseAgain(int line) {
     List<Dish.Choice> chosen = new ArrayList<>();
-    Optional<Reply> other = chooseAll(chosen);
+    Optional<PromptReply> other = chooseAll(chosen);
     if (other.isPresent()) {
       return unlessBack(other.get(), "Not changed.");
     }
@@ -55,7 +55,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     return Optional.empty();
   }
 
-  private Optional<Reply> unlessBack(Reply reply, String what) {
+  private Optional<PromptReply> unlessBack(PromptReply reply, String what) {
     if (reply.isBack()) {
       conversation.screen().line(what);
       return Optional.empty();
@@ -63,9 +63,9 @@ record DishQuestions(Conversation conversation, Dish item) {
     return Optional.of(reply);
   }
 
-  private Optional<Reply> chooseAll(List<Dish.Choice> chosen) {
+  private Optional<PromptReply> chooseAll(List<Dish.Choice> chosen) {
     for (Dish.Option option : item.options()) {
-      Optional<Reply> other = choose(option, chosen);
+      Optional<PromptReply> other = choose(option, chosen);
       if (other.isPresent()) {
         return other;
       }
@@ -73,7 +73,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     return Optional.empty();
   }
 
-  private Optional<Reply> choose(Dish.Option option, List<Dish.Choice> chosen) {
+  private Optional<PromptReply> choose(Dish.Option option, List<Dish.Choice> chosen) {
     Screen screen = conversation.screen();
     String name = option.name() + " (" + MenuText.howMany(option) + ")";
     int number = 0;
@@ -85,7 +85,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     List<String> names = option.choices().stream().map(Dish.Choice::name).toList();
     boolean isNeeded = option.min() > 0;
     while (true) {
-      Reply reply =
+      PromptReply reply =
           conversation.ask(
               Question.ofWords(
                   isNeeded ? name : name + " [none]",
@@ -110,7 +110,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     boolean isNumbers = text.matches("[0-9, ]*");
     for (String part :
         text.isEmpty() ? new String[0] : text.split(isNumbers ? "[, ]+" : " *, *", -1)) {
-      OptionalInt index = Selection.of(part, names).index();
+      OptionalInt index = ListSelection.of(part, names).index();
       if (index.isEmpty() || !indexes.add(index.getAsInt())) {
         return Optional.empty();
       }

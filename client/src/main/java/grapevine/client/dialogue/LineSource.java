@@ -19,7 +19,7 @@ public interface LineSource {
   /**
    * Returns the next line, or empty at the end of the input and from then on.
    *
-   * @throws Interrupted after Ctrl-C
+   * @throws PromptInterrupted after Ctrl-C
    */
   Optional<String> next(Question question);
 

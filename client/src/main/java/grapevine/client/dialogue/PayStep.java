@@ -15,26 +15,26 @@ import java.util.Optional;
 /**
  * Waits until the placed order is paid online. The user can switch to paying at the door instead.
  */
-record PayStep(Conversation conversation) {
+record PayStep(DialogueContext conversation) {
 
-  Step run(Order placed) {
-    PaymentWait wait = new PaymentWait(conversation.api(), conversation.screen()::line);
+  DialogueStep run(Order placed) {
+    OnlinePaymentWaiter wait = new OnlinePaymentWaiter(conversation.api(), conversation.screen()::line);
     conversation.say(
         "The restaurant receives your order once you have paid. Press Enter to pay at the door instead.");
     Order order = wait.await(placed, this::isTyped);
     while (order.isAwaitingPayment()) {
-      List<String> words = new ArrayList<>(PayWord.of(conversation.draft().quote.paymentMethods()));
-      words.remove(PayWord.of(PaymentMethod.ONLINE));
-      Reply reply =
+      List<String> words = new ArrayList<>(PaymentMethodParser.of(conversation.draft().quote.paymentMethods()));
+      words.remove(PaymentMethodParser.of(PaymentMethod.ONLINE));
+      PromptReply reply =
           conversation.ask(
               Question.ofWords(
                   String.join(" or ", words) + " to pay at the door, Enter to wait",
                   "If you pay at the door, any hold on your card is released.",
                   words));
-      if (reply.kind() == Reply.Kind.QUIT) {
+      if (reply.kind() == PromptReply.Kind.QUIT) {
         return unpaid(order);
       }
-      if (reply.kind() == Reply.Kind.END) {
+      if (reply.kind() == PromptReply.Kind.END) {
         return paidOrNot(wait.await(order, () -> false));
       }
       order =
@@ -48,7 +48,7 @@ record PayStep(Conversation conversation) {
   }
 
   private Order atDoor(Order order, String typed) {
-    Optional<PaymentMethod> method = PayWord.parse(typed).filter(it -> it != PaymentMethod.ONLINE);
+    Optional<PaymentMethod> method = PaymentMethodParser.parse(typed).filter(it -> it != PaymentMethod.ONLINE);
     if (method.isEmpty()) {
       conversation.say("That payment method is not available at the door.");
       return order;
@@ -62,7 +62,7 @@ record PayStep(Conversation conversation) {
     }
   }
 
-  private Step paidOrNot(Order order) {
+  private DialogueStep paidOrNot(Order order) {
     if (order.isAwaitingPayment()) {
       return unpaid(order);
     }
@@ -70,13 +70,13 @@ record PayStep(Conversation conversation) {
       conversation.draft().exitCode = ExitCode.FAILED;
     }
     PaymentText.lines(conversation.screen(), order).forEach(conversation.screen()::line);
-    return Step.FOLLOW;
+    return DialogueStep.FOLLOW;
   }
 
-  private Step unpaid(Order order) {
+  private DialogueStep unpaid(Order order) {
     conversation.say(
         "The order is not paid yet, and will expire unless you pay. To pay: grapevine pay " + order.id());
     conversation.draft().exitCode = ExitCode.FAILED;
-    return Step.LEAVE;
+    return DialogueStep.LEAVE;
   }
 }

@@ -10,14 +10,14 @@ import grapevine.client.text.ProblemText;
 import java.util.List;
 
 /** Asks for a postcode until restaurants are found near it. */
-record PostcodeStep(Conversation conversation) {
+record PostcodeStep(DialogueContext conversation) {
   private static final int PREFIX_CHARS_MAX = 8;
   private static final String HELP =
       "Type your full postcode, such as DH1 3LE.";
 
-  Step run() {
+  DialogueStep run() {
     while (true) {
-      Reply reply = conversation.ask(new Question("Postcode", HELP, this::known, true));
+      PromptReply reply = conversation.ask(new Question("Postcode", HELP, this::known, true));
       if (!reply.isText()) {
         if (reply.isBack()) {
           conversation.screen().line("This is the first step. Type q to quit.");
@@ -28,7 +28,7 @@ record PostcodeStep(Conversation conversation) {
       if (reply.text().isEmpty()) {
         conversation.screen().line(HELP);
       } else if (hasRestaurantsNear(reply.text())) {
-        return Step.RESTAURANT;
+        return DialogueStep.RESTAURANT;
       }
     }
   }

@@ -1,6 +1,6 @@
 package grapevine.client.dialogue;
 
-import grapevine.client.json.Printable;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.text.Screen;
 import java.time.Duration;
 import java.util.Locale;
@@ -12,7 +12,7 @@ import java.util.Optional;
 public record Prompt(LineSource input, Screen screen) {
   private static final int ANSWER_WIDTH = 16;
 
-  public Reply ask(Question question) {
+  public PromptReply ask(Question question) {
     Question fitting = fitting(question);
     while (true) {
       if (!input.isEditor()) {
@@ -23,22 +23,22 @@ public record Prompt(LineSource input, Screen screen) {
       if (line.isEmpty()) {
         screen.line("");
         // Ctrl-D means quit; a pipe that ends early is an error.
-        return new Reply(input.isEditor() ? Reply.Kind.QUIT : Reply.Kind.END, "");
+        return new PromptReply(input.isEditor() ? PromptReply.Kind.QUIT : PromptReply.Kind.END, "");
       }
-      String text = Printable.clean(line.get());
+      String text = TextSanitizer.clean(line.get());
       if (!input.isEditor()) {
         screen.line(text);
       }
       switch (text.toLowerCase(Locale.ROOT)) {
         case "b", "back" -> {
-          return new Reply(Reply.Kind.BACK, "");
+          return new PromptReply(PromptReply.Kind.BACK, "");
         }
         case "q", "quit" -> {
-          return new Reply(Reply.Kind.QUIT, "");
+          return new PromptReply(PromptReply.Kind.QUIT, "");
         }
         case "?", "help" -> question.help().lines().forEach(screen::paragraph);
         default -> {
-          return new Reply(Reply.Kind.TEXT, text);
+          return new PromptReply(PromptReply.Kind.TEXT, text);
         }
       }
     }

@@ -8,32 +8,32 @@ import grapevine.client.text.RestaurantsText;
 import java.util.List;
 
 /** Lists the restaurants that were found and lets the user choose one. */
-record RestaurantStep(Conversation conversation) {
+record RestaurantStep(DialogueContext conversation) {
   private static final String HELP =
       "Type a restaurant's number or name; Tab completes names. If there are more restaurants, n"
           + " shows them.";
 
-  Step run() {
+  DialogueStep run() {
     OrderDraft draft = conversation.draft();
     show();
     while (true) {
       boolean more = !draft.nextCursor.isEmpty();
       List<String> names = draft.restaurants.stream().map(Restaurant::name).toList();
-      Reply reply =
+      PromptReply reply =
           conversation.ask(
               Question.ofWords(more ? "Restaurant, n for more" : "Restaurant", HELP, names));
       if (!reply.isText()) {
-        return conversation.backOrLeave(reply, Step.POSTCODE);
+        return conversation.backOrLeave(reply, DialogueStep.POSTCODE);
       }
       if (more && (reply.says("n") || reply.says("more"))) {
         fetchMore();
         show();
         continue;
       }
-      Selection chosen = Selection.of(reply.text(), names);
+      ListSelection chosen = ListSelection.of(reply.text(), names);
       if (chosen.index().isPresent()) {
         draft.choose(draft.restaurants.get(chosen.index().getAsInt()));
-        return Step.BASKET;
+        return DialogueStep.BASKET;
       }
       conversation.say(chosen.advice("a restaurant", draft.restaurants.size()));
     }

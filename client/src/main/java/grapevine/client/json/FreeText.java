@@ -8,12 +8,12 @@ import java.util.List;
 public record FreeText(String raw) {
   /** The printable lines; none if there is no text. */
   public List<String> lines() {
-    return raw.isBlank() ? List.of() : raw.lines().map(Printable::clean).toList();
+    return raw.isBlank() ? List.of() : raw.lines().map(TextSanitizer::clean).toList();
   }
 
   /** All of it as one printable line. */
   @Override
   public String toString() {
-    return Printable.clean(raw);
+    return TextSanitizer.clean(raw);
   }
 }

@@ -21,7 +21,7 @@ public record Reorder(JsonNode request, List<Missing> missing) {
     return String.valueOf(request);
   }
 
-  /** Not read by {@link Codec}, because the notes must be sent back as they are. */
+  /** Not read by {@link JsonCodec}, because the notes must be sent back as they are. */
   public QuoteRequest basket() {
     try {
       return Json.mapper()

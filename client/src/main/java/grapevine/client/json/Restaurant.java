@@ -40,6 +40,6 @@ public record Restaurant(
 
   /** A restaurant of which only the id is known. */
   public static Restaurant unknown(String id) {
-    return Codec.read(Codec.write("id", id), Restaurant.class);
+    return JsonCodec.read(JsonCodec.write("id", id), Restaurant.class);
   }
 }

@@ -7,8 +7,8 @@ import grapevine.api.Request;
 import grapevine.api.Response;
 import grapevine.api.Subscription;
 import grapevine.api.Watcher;
-import grapevine.client.json.Answer;
-import grapevine.client.json.Codec;
+import grapevine.client.json.ApiResponse;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import java.util.ArrayList;
@@ -28,14 +28,14 @@ public final class Connection implements AutoCloseable {
   private static final int PAGES_MAX = 10;
 
   private final Grapevine grapevine;
-  private final WaitDisplay display;
+  private final WaitIndicator display;
 
-  public Connection(ConnectionSettings settings, WaitDisplay display) {
+  public Connection(ConnectionSettings settings, WaitIndicator display) {
     this.grapevine = Grapevine.connect(settings);
     this.display = display;
   }
 
-  public Answer send(Request request) {
+  public ApiResponse send(Request request) {
     return answer(display.during(request, () -> grapevine.exchange(request)));
   }
 
@@ -60,15 +60,15 @@ public final class Connection implements AutoCloseable {
   }
 
   /** Asks once and prints nothing; empty without an answer. */
-  public Optional<Answer> tryOnce(Request request) {
+  public Optional<ApiResponse> tryOnce(Request request) {
     return grapevine.tryOnce(request).map(Connection::answer);
   }
 
-  public Answer logIn(String name, String password) {
+  public ApiResponse logIn(String name, String password) {
     return answer(display.during(() -> grapevine.openSession(name, password)));
   }
 
-  public Answer logOut() {
+  public ApiResponse logOut() {
     return answer(display.during(grapevine::closeSession));
   }
 
@@ -96,7 +96,7 @@ public final class Connection implements AutoCloseable {
 
   /** Without an area, it follows the offers of all places. */
   public Subscription followDeliveries(
-      Optional<Area> area,
+      Optional<CourierArea> area,
       Consumer<Page<Order>> offers,
       Consumer<Page<Order>> claimed,
       Runnable onEnd) {
@@ -116,12 +116,12 @@ public final class Connection implements AutoCloseable {
     grapevine.close();
   }
 
-  private static Answer answer(Response response) {
-    return new Answer(response.json(), response.isReplayed());
+  private static ApiResponse answer(Response response) {
+    return new ApiResponse(response.json(), response.isReplayed());
   }
 
   private static Order read(grapevine.api.Order order) {
-    return Codec.read(order.json(), Order.class);
+    return JsonCodec.read(order.json(), Order.class);
   }
 
   private static Watcher<List<grapevine.api.Order>> pages(

@@ -2,7 +2,7 @@ package grapevine.client.request;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
@@ -54,7 +54,7 @@ public final class Requests {
   }
 
   public static Request quote(QuoteRequest basket) {
-    return quote(Codec.writeBasket(basket, basket.tipPence()));
+    return quote(JsonCodec.writeBasket(basket, basket.tipPence()));
   }
 
   public static Request quote(String json) {
@@ -63,13 +63,13 @@ public final class Requests {
 
   public static Request place(OrderRequest order, String key) {
     return Request.post("/v1/orders")
-        .withJson(Codec.writeBasket(order, order.tipPence()))
+        .withJson(JsonCodec.writeBasket(order, order.tipPence()))
         .withKey(key);
   }
 
   public static Request payAtDoor(String orderId, PaymentMethod method) {
     return Request.post("/v1/orders/{id}/pay-at-door", orderId)
-        .withJson(Codec.write("method", method));
+        .withJson(JsonCodec.write("method", method));
   }
 
   public static Request order(String orderId) {
@@ -78,7 +78,7 @@ public final class Requests {
 
   /** Changes an order with a word such as accept. */
   public static Request move(String orderId, String word, Record body) {
-    return Request.post("/v1/orders/{id}/{word}", orderId, word).withJson(Codec.write(body));
+    return Request.post("/v1/orders/{id}/{word}", orderId, word).withJson(JsonCodec.write(body));
   }
 
   /**
@@ -117,7 +117,7 @@ public final class Requests {
       String restaurantId, String dishId, boolean inStock, String until) {
     record Availability(boolean inStock, String until) {}
     return Request.put("/v1/restaurants/{id}/menu/items/{dish}/availability", restaurantId, dishId)
-        .withJson(Codec.write(new Availability(inStock, until)));
+        .withJson(JsonCodec.write(new Availability(inStock, until)));
   }
 
   public static boolean isPortions(String text) {
@@ -128,7 +128,7 @@ public final class Requests {
   public static Request stock(String restaurantId, String dishId, String portions) {
     return Request.put("/v1/restaurants/{id}/menu/items/{dish}/stock", restaurantId, dishId)
         .withJson(
-            Codec.write(
+            JsonCodec.write(
                 "portions", portions.equals("unlimited") ? null : Integer.valueOf(portions)));
   }
 
@@ -144,29 +144,29 @@ public final class Requests {
   /** {@code kind} is ACCOUNT or RESTAURANT. */
   public static Request registerName(String kind, String name) {
     record Name(String kind, String name) {}
-    return Request.post("/v1/names").withJson(Codec.write(new Name(kind, name)));
+    return Request.post("/v1/names").withJson(JsonCodec.write(new Name(kind, name)));
   }
 
   /** {@code role} is null for a customer. */
   public static Request createAccount(String name, String password, String role) {
     record Account(String name, String password, String role) {}
-    return Request.post("/v1/accounts").withJson(Codec.write(new Account(name, password, role)));
+    return Request.post("/v1/accounts").withJson(JsonCodec.write(new Account(name, password, role)));
   }
 
   /** {@code text} is null for stars only. */
   public static Request review(String orderId, int stars, String text) {
     record Review(int stars, String text) {}
     return Request.put("/v1/orders/{id}/review", orderId)
-        .withJson(Codec.write(new Review(stars, text)));
+        .withJson(JsonCodec.write(new Review(stars, text)));
   }
 
   public static Request message(String account, String text) {
     record DirectMessage(String to, String text) {}
-    return Request.post("/v1/messages").withJson(Codec.write(new DirectMessage(account, text)));
+    return Request.post("/v1/messages").withJson(JsonCodec.write(new DirectMessage(account, text)));
   }
 
   /** Posts a notice, a broadcast, or a message about an order. */
   public static Request text(String text, String path, String... values) {
-    return Request.post(path, values).withJson(Codec.write("text", text));
+    return Request.post(path, values).withJson(JsonCodec.write("text", text));
   }
 }

@@ -1,6 +1,6 @@
 package grapevine.client.terminal;
 
-import grapevine.client.dialogue.Interrupted;
+import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.dialogue.Question;
 import grapevine.client.request.ExitCode;
@@ -132,7 +132,7 @@ public final class LineEditor implements LineSource {
     try {
       return Optional.of(reader.readLine(question, mask));
     } catch (UserInterruptException e) {
-      throw new Interrupted();
+      throw new PromptInterrupted();
     } catch (EndOfFileException e) {
       return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Caller;
 import grapevine.client.json.Page;
 import grapevine.client.text.Table.Column;
@@ -12,7 +12,7 @@ import java.util.Locale;
 public final class AccountText {
   private AccountText() {}
 
-  public static List<String> identity(Screen screen, Answer answer) {
+  public static List<String> identity(Screen screen, ApiResponse answer) {
     Caller me = answer.as(Caller.class);
     Caller.Account account = me.account();
     if (account == null) {

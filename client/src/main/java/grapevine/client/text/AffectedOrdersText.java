@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class AffectedOrdersText {
   private AffectedOrdersText() {}
 
   /** The lines of the setting, and below them the orders that the answer names, if any. */
-  public static List<String> below(List<String> setting, Screen screen, Answer answer) {
+  public static List<String> below(List<String> setting, Screen screen, ApiResponse answer) {
     List<Order> orders = answer.as(Affected.class).affectedOrders();
     if (orders.isEmpty()) {
       return setting;

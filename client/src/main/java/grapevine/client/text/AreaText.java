@@ -1,10 +1,10 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
-import grapevine.client.json.Printable;
-import grapevine.client.request.Area;
+import grapevine.client.json.TextSanitizer;
+import grapevine.client.request.CourierArea;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,13 +15,13 @@ public final class AreaText {
   private AreaText() {}
 
   /** The area for which these offers were found, as in "within 3.0 km of DH1 3LE", or "in LS6". */
-  public static String of(Area area, Answer offers) {
+  public static String of(CourierArea area, ApiResponse offers) {
     if (area.districts() != null) {
-      return "in " + Printable.clean(area.districts()).toUpperCase(Locale.ROOT);
+      return "in " + TextSanitizer.clean(area.districts()).toUpperCase(Locale.ROOT);
     }
     record SearchedDistricts(List<String> districts) {}
     List<String> districts = offers.as(SearchedDistricts.class).districts();
-    String postcode = Printable.clean(area.postcode()).toUpperCase(Locale.ROOT);
+    String postcode = TextSanitizer.clean(area.postcode()).toUpperCase(Locale.ROOT);
     return districts.isEmpty()
         ? "within %s of %s"
             .formatted(RestaurantsText.distance((long) area.withinMetres()), postcode)

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Cluster;
 import grapevine.client.json.Members;
 import grapevine.client.text.Table.Column;
@@ -26,7 +26,7 @@ public final class ClusterText {
 
   private ClusterText() {}
 
-  public static List<String> lines(Screen screen, Answer answer) {
+  public static List<String> lines(Screen screen, ApiResponse answer) {
     Cluster cluster = answer.as(Cluster.class);
     List<String> lines = new ArrayList<>();
     boolean isConverged = cluster.converged();
@@ -107,7 +107,7 @@ public final class ClusterText {
   }
 
   /** The members as one replica manager knows them. */
-  public static List<String> members(Screen screen, Answer answer) {
+  public static List<String> members(Screen screen, ApiResponse answer) {
     Members page = answer.as(Members.class);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -143,7 +143,7 @@ public final class ClusterText {
   }
 
   /** The state of the external APIs, and the credits that they ask for. */
-  public static List<String> providers(Screen screen, Answer answer) {
+  public static List<String> providers(Screen screen, ApiResponse answer) {
     Table table =
         new Table(
             Column.left("Provider"),

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ public record ExerciseResult(boolean isSolved, String text) {
   }
 
   /** 1: an order outlives one of the replica managers that took it. */
-  public static ExerciseResult survives(Answer answer) {
+  public static ExerciseResult survives(ApiResponse answer) {
     record Place(String name, boolean answered, boolean received) {}
     record Places(List<Place> replicaManagers) {}
     List<String> dead = new ArrayList<>();
@@ -56,7 +56,7 @@ public record ExerciseResult(boolean isSolved, String text) {
   }
 
   /** 4: causal updates succeed without a majority. */
-  public static ExerciseResult decidesAlone(Answer answer) {
+  public static ExerciseResult decidesAlone(ApiResponse answer) {
     record Placed(String restaurantId) {}
     return answer.as(Placed.class).restaurantId().isEmpty()
         ? new ExerciseResult(

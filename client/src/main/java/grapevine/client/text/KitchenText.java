@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Dish;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,13 +42,13 @@ public final class KitchenText {
     return lines;
   }
 
-  public static String stock(Screen screen, Answer answer) {
+  public static String stock(Screen screen, ApiResponse answer) {
     record Stock(Integer portions) {}
     Integer portions = answer.as(Stock.class).portions();
     return screen.good(portions == null ? "Portions: unlimited" : "Portions left: " + portions);
   }
 
-  public static List<String> dishes(Screen screen, Answer answer) {
+  public static List<String> dishes(Screen screen, ApiResponse answer) {
     record Dishes(List<Dish> items, int added, int addedMax) {}
     Dishes all = answer.as(Dishes.class);
     List<String> lines = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class KitchenText {
         });
   }
 
-  public static List<String> pause(Screen screen, Answer answer) {
+  public static List<String> pause(Screen screen, ApiResponse answer) {
     record Pause(String until) {}
     String until = answer.as(Pause.class).until();
     return List.of(

@@ -1,9 +1,9 @@
 package grapevine.client.text;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Dish;
-import grapevine.client.json.FileDish;
+import grapevine.client.json.MenuFileDish;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -51,7 +51,7 @@ public final class MenuFileText {
   private record MenuFile(
       String refused,
       Reading reading,
-      List<FileDish> dishes,
+      List<MenuFileDish> dishes,
       List<LeftOut> left,
       int added,
       int changed,
@@ -90,7 +90,7 @@ public final class MenuFileText {
 
   private MenuFileText() {}
 
-  public static boolean isRefused(Answer answer) {
+  public static boolean isRefused(ApiResponse answer) {
     return !answer.as(MenuFile.class).refused().isEmpty();
   }
 
@@ -103,7 +103,7 @@ public final class MenuFileText {
   }
 
   /** The dishes in a file that was only looked at. */
-  public static List<String> understood(Screen screen, Answer answer) {
+  public static List<String> understood(Screen screen, ApiResponse answer) {
     MenuFile file = answer.as(MenuFile.class);
     String refused = file.refused();
     if (!refused.isEmpty()) {
@@ -120,13 +120,13 @@ public final class MenuFileText {
             Column.flexible("Dish"),
             Column.right("Price"),
             Column.flexible("Sizes and options").optional());
-    for (FileDish dish : file.dishes()) {
+    for (MenuFileDish dish : file.dishes()) {
       table.row(
           dish.section(), dish.name(), screen.money(dish.pricePence()), choices(screen, dish));
     }
     Iterator<String> rows = table.lines(screen).iterator();
     List<String> lines = new ArrayList<>(List.of(rows.next()));
-    for (FileDish dish : file.dishes()) {
+    for (MenuFileDish dish : file.dishes()) {
       lines.add(rows.next());
       // Not a column: a table cuts what does not fit, and the owner must check every allergen.
       claims(dish).forEach(claim -> lines.addAll(screen.indented(3, claim)));
@@ -138,7 +138,7 @@ public final class MenuFileText {
     return lines;
   }
 
-  public static List<String> imported(Screen screen, Answer given) {
+  public static List<String> imported(Screen screen, ApiResponse given) {
     MenuFile answer = given.as(MenuFile.class);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -152,7 +152,7 @@ public final class MenuFileText {
   }
 
   /** What the file states of the dish, and of each of its choices. */
-  private static List<String> claims(FileDish dish) {
+  private static List<String> claims(MenuFileDish dish) {
     List<String> all = new ArrayList<>(List.of(claims(dish.diet(), dish.allergens())));
     for (Dish.Option option : dish.options()) {
       for (Dish.Choice choice : option.choices()) {
@@ -173,7 +173,7 @@ public final class MenuFileText {
     return String.join(", ", claims);
   }
 
-  private static String choices(Screen screen, FileDish dish) {
+  private static String choices(Screen screen, MenuFileDish dish) {
     List<String> choices = new ArrayList<>();
     for (Dish.Option option : dish.options()) {
       for (Dish.Choice choice : option.choices()) {

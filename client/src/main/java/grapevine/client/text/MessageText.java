@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.FreeText;
 import grapevine.client.json.Message;
 import grapevine.client.json.Page;
@@ -24,7 +24,7 @@ public final class MessageText {
 
   private MessageText() {}
 
-  public static List<String> notices(Screen screen, Answer answer) {
+  public static List<String> notices(Screen screen, ApiResponse answer) {
     Page<Notice> page = answer.asPageOf(Notice.class);
     List<String> lines = new ArrayList<>();
     page.items().forEach(notice -> lines.addAll(notice(screen, notice)));
@@ -50,7 +50,7 @@ public final class MessageText {
     return lines;
   }
 
-  public static List<String> reviews(Screen screen, Answer answer) {
+  public static List<String> reviews(Screen screen, ApiResponse answer) {
     Reviews page = answer.as(Reviews.class);
     List<String> lines = new ArrayList<>();
     if (page.rating != null) {

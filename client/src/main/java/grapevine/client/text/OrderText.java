@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Bill;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
@@ -55,7 +55,7 @@ public final class OrderText {
   }
 
   /** The order after placing it, or after repeating the request with the same key. */
-  public static List<String> placed(Screen screen, Answer answer) {
+  public static List<String> placed(Screen screen, ApiResponse answer) {
     List<String> lines = new ArrayList<>();
     lines.add(
         screen.good(answer.isReplayed() ? "You already placed this order." : "Order placed."));
@@ -210,12 +210,12 @@ public final class OrderText {
     return lines;
   }
 
-  public static List<String> answered(Screen screen, Answer answer) {
+  public static List<String> answered(Screen screen, ApiResponse answer) {
     return lines(screen, answer.as(Order.class));
   }
 
   /** Even an empty page may have a next one, so its cursor is shown. */
-  public static List<String> page(Screen screen, Answer answer, String ifEmpty) {
+  public static List<String> page(Screen screen, ApiResponse answer, String ifEmpty) {
     Page<Order> orders = answer.asPageOf(Order.class);
     return PageText.withCursor(
         orders.items().isEmpty() ? screen.wrap(ifEmpty) : list(screen, orders),

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class PaymentText {
     return "Refund of " + screen.money(refund.pence()) + ": " + state;
   }
 
-  public static List<String> ofRestaurant(Screen screen, Answer answer) {
+  public static List<String> ofRestaurant(Screen screen, ApiResponse answer) {
     PaymentMethods accepted = answer.as(PaymentMethods.class);
     List<String> lines = new ArrayList<>();
     lines.addAll(

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ public final class PostcodeText {
 
   private PostcodeText() {}
 
-  public static List<String> lines(Screen screen, Answer answer) {
+  public static List<String> lines(Screen screen, ApiResponse answer) {
     Place place = answer.as(Place.class);
     List<String> lines = new ArrayList<>();
     lines.add(screen.bold(place.postcode()));

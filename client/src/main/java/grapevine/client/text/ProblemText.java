@@ -2,8 +2,8 @@ package grapevine.client.text;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.admin.ReplicaAdmin;
-import grapevine.client.json.Codec;
-import grapevine.client.json.Printable;
+import grapevine.client.json.JsonCodec;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.json.Quote;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +82,9 @@ public final class ProblemText {
       String reason) {
     static Details of(GrapevineException problem) {
       try {
-        return Codec.read(problem.json(), Details.class);
+        return JsonCodec.read(problem.json(), Details.class);
       } catch (GrapevineException e) {
-        return Codec.read("{}", Details.class); // a proxy may answer with any JSON
+        return JsonCodec.read("{}", Details.class); // a proxy may answer with any JSON
       }
     }
   }
@@ -96,9 +96,9 @@ public final class ProblemText {
     List<String> lines = new ArrayList<>();
     lines.add(
         screen.bad(
-            Printable.clean(problem.title()) + " (" + Printable.clean(problem.code()) + ")"));
+            TextSanitizer.clean(problem.title()) + " (" + TextSanitizer.clean(problem.code()) + ")"));
     if (!problem.detail().isBlank()) {
-      lines.addAll(screen.wrap(Printable.clean(problem.detail())));
+      lines.addAll(screen.wrap(TextSanitizer.clean(problem.detail())));
     }
     for (Quote.Issue issue : details.issues()) {
       lines.add("- " + screen.withPoundSign(issue.detail()) + " (" + issue.code() + ")");

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Printable;
+import grapevine.client.json.TextSanitizer;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ public record Screen(
   }
 
   public void notice(String text) {
-    wrap(Printable.clean(text)).forEach(err::println);
+    wrap(TextSanitizer.clean(text)).forEach(err::println);
     err.flush();
   }
 

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ public final class SlotText {
   private SlotText() {}
 
   /** The free times of a day, and the limit. */
-  public static List<String> lines(Screen screen, Answer answer) {
+  public static List<String> lines(Screen screen, ApiResponse answer) {
     record Day(String date, List<Slot> slots) {}
     Day day = answer.as(Day.class);
     List<String> lines =
@@ -24,7 +24,7 @@ public final class SlotText {
     return lines;
   }
 
-  public static List<String> limit(Screen screen, Answer answer) {
+  public static List<String> limit(Screen screen, ApiResponse answer) {
     record Limit(Integer perQuarter) {}
     Integer limit = answer.as(Limit.class).perQuarter;
     return screen.wrap(

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Printable;
+import grapevine.client.json.TextSanitizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Formats rows as a table of a given width, truncating the widest flexible columns first. Truncated text ends in "..". Callers must sanitize the cells with {@link Printable}.
+ * Formats rows as a table of a given width, truncating the widest flexible columns first. Truncated text ends in "..". Callers must sanitize the cells with {@link TextSanitizer}.
  */
 public final class Table {
   private static final int FLEXIBLE_MIN = 6;

@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +50,7 @@ public final class TakingsText {
 
   private TakingsText() {}
 
-  public static List<String> lines(Screen screen, Answer answer) {
+  public static List<String> lines(Screen screen, ApiResponse answer) {
     Takings takings = answer.as(Takings.class);
     List<String> lines = new ArrayList<>();
     String from = takings.from();

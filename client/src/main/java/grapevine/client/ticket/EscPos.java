@@ -39,7 +39,7 @@ final class EscPos {
   private final int width;
   private boolean hasLostLetters;
 
-  EscPos(Paper paper) {
+  EscPos(PaperWidth paper) {
     width = paper.columns;
     bytes.writeBytes(START);
   }

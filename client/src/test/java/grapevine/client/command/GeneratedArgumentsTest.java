@@ -2,10 +2,10 @@ package grapevine.client.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.dialogue.Selection;
-import grapevine.client.json.Printable;
+import grapevine.client.dialogue.ListSelection;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.text.RelativeTime;
-import grapevine.client.text.WantedTime;
+import grapevine.client.text.RequestedTimeParser;
 import grapevine.common.InvalidFieldException;
 import grapevine.common.fuzz.Fuzz;
 import java.time.Duration;
@@ -80,7 +80,7 @@ class GeneratedArgumentsTest {
             ROUNDS,
             random -> pick(random, "18:30", "tomorrow 18:30", "fri 9:05", "2026-12-24 18:30"))
         .drive(
-            text -> WantedTime.parse(text, NOW).orElseThrow(Fuzz.Refused::new),
+            text -> RequestedTimeParser.parse(text, NOW).orElseThrow(Fuzz.Refused::new),
             Fuzz.Refused.class,
             (text, time) -> assertThat(Instant.parse(time)).hasToString(time));
     Duration day = Duration.ofDays(1);
@@ -96,7 +96,7 @@ class GeneratedArgumentsTest {
     List<String> names = List.of("Chana masala", "Chana puri", "12\" pizza");
     Fuzz.texts(ROUNDS, random -> pick(random, "1", "puri", "Chana", "12\" PIZZA"))
         .drive(
-            text -> Selection.of(text, names),
+            text -> ListSelection.of(text, names),
             Fuzz.Never.class,
             (text, chosen) -> assertThat(chosen.index().orElse(0)).isBetween(0, names.size() - 1));
   }
@@ -106,13 +106,13 @@ class GeneratedArgumentsTest {
   void texts_from_a_server() {
     Fuzz.texts(ROUNDS, random -> "The \u001b[2JBun \u202e" + random.nextInt(100))
         .drive(
-            Printable::clean,
+            TextSanitizer::clean,
             Fuzz.Never.class,
             (text, shown) -> {
               assertThat(shown.codePoints())
                   .noneMatch(Character::isISOControl)
                   .noneMatch(c -> Character.getType(c) == Character.FORMAT);
-              assertThat(Printable.clean(shown)).isEqualTo(shown);
+              assertThat(TextSanitizer.clean(shown)).isEqualTo(shown);
             });
   }
 }

@@ -2,12 +2,12 @@ package grapevine.client.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
-import grapevine.client.ticket.Paper;
+import grapevine.client.ticket.PaperWidth;
 import grapevine.client.ticket.PrinterPort;
-import grapevine.client.ticket.Ticket;
+import grapevine.client.ticket.TicketRenderer;
 import grapevine.client.ticket.TicketPrinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ class TicketDispatcherTest {
   @TempDir Path folder;
 
   private static Page<Order> page(String status, int quantity) {
-    return new Answer(
+    return new ApiResponse(
             """
         {"items":[{"id":"o-1","number":"KD 471","status":"%s",\
         "lines":[{"name":"Pie","quantity":%d}]}]}"""
@@ -36,7 +36,7 @@ class TicketDispatcherTest {
     Files.deleteIfExists(file);
     try (TicketPrinter printer = new TicketPrinter(new PrinterPort.Local(file), problem -> {})) {
       TicketDispatcher printing =
-          new TicketDispatcher(printer, new Ticket(Paper.MM_80), news -> {});
+          new TicketDispatcher(printer, new TicketRenderer(PaperWidth.MM_80), news -> {});
       for (Page<Order> page : pages) {
         Order order = page.items().get(0);
         if (order.isFinal()) {
@@ -82,7 +82,7 @@ class TicketDispatcherTest {
   private static Page<Order> paying(String status, String fields) {
     String order =
         "{\"id\":\"o-1\",\"number\":\"KD 471\",\"status\":\"" + status + "\"," + fields + "}";
-    return new Answer("{\"items\":[" + order + "]}", false).asPageOf(Order.class);
+    return new ApiResponse("{\"items\":[" + order + "]}", false).asPageOf(Order.class);
   }
 
   @Test

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
-import grapevine.api.internal.FrontEnds;
+import grapevine.api.internal.FrontEndFailover;
 import grapevine.api.internal.LiveStream;
-import grapevine.api.internal.Watch;
+import grapevine.api.internal.WatchTarget;
 import grapevine.common.Json;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
@@ -21,7 +21,7 @@ import okhttp3.RequestBody;
  * The calls that a {@link Customer} makes at one front end. They use the library's internals,
  * because the tests look at the JSON as it was sent, and share one session between front ends.
  */
-record Calls(FrontEnds frontEnds) {
+record Calls(FrontEndFailover frontEnds) {
   /** The parameters are names and values in turn. */
   Answer get(String path, String... parameters) {
     HttpUrl.Builder url = HttpUrl.get("http://front-end.invalid" + path).newBuilder();
@@ -132,7 +132,7 @@ record Calls(FrontEnds frontEnds) {
     return post("/v1/messages/read", body().putPOJO("ids", ids), key);
   }
 
-  LiveStream watch(Watch... watches) {
+  LiveStream watch(WatchTarget... watches) {
     return frontEnds.watch(List.of(watches), reason -> {});
   }
 

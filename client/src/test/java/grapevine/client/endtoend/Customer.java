@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.Answer;
-import grapevine.api.internal.FrontEnds;
+import grapevine.api.internal.FrontEndFailover;
 import grapevine.api.internal.SessionFile;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.BasketLine;
@@ -41,12 +41,12 @@ final class Customer {
         frontEnd,
         url ->
             new Calls(
-                new FrontEnds(
+                new FrontEndFailover(
                     List.of(HttpUrl.get(url)),
                     session,
                     Polling.PATIENCE,
                     notices::add,
-                    FrontEnds.SILENT,
+                    FrontEndFailover.SILENT,
                     pause -> {})));
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.LiveStream;
-import grapevine.api.internal.Watch;
+import grapevine.api.internal.WatchTarget;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,13 +46,13 @@ class InboxesTest {
     Inbox offers = new Inbox();
     Inbox claimed = new Inbox();
     try (LiveStream one =
-            owner.through(fe2).watch(Watch.orders(basket.restaurantId(), orders.seen::add));
+            owner.through(fe2).watch(WatchTarget.orders(basket.restaurantId(), orders.seen::add));
         LiveStream two =
-            rival.through(fe2).watch(Watch.offers(offers.seen::add), Watch.claimed(own -> {}));
+            rival.through(fe2).watch(WatchTarget.offers(offers.seen::add), WatchTarget.claimed(own -> {}));
         LiveStream three =
             courier
                 .through(fe2)
-                .watch(Watch.offers(offered -> {}), Watch.claimed(claimed.seen::add))) {
+                .watch(WatchTarget.offers(offered -> {}), WatchTarget.claimed(claimed.seen::add))) {
       orders.awaitEmpty();
       offers.awaitEmpty();
       claimed.awaitEmpty();
@@ -76,7 +76,7 @@ class InboxesTest {
     Customer ann = account("Ann", null);
     Customer bob = account("Bob", null);
     Inbox inbox = new Inbox();
-    try (LiveStream stream = ann.through(fe2).watch(Watch.messages(true, inbox.seen::add))) {
+    try (LiveStream stream = ann.through(fe2).watch(WatchTarget.messages(true, inbox.seen::add))) {
       inbox.awaitEmpty();
       String id = bob.through(fe1).sendToAccount("ann", "Lunch?", "m").json().path("id").asText();
       inbox.awaitFirst("text", "Lunch?");

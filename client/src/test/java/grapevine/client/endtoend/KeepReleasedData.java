@@ -16,7 +16,7 @@ final class KeepReleasedData {
    */
   public static void main(String[] arguments) throws IOException {
     String credential = ClusterKey.read(Path.of(arguments[1])).linkCredential();
-    SmallTown town = new SmallTown(arguments[0], Path.of(arguments[2]), credential);
+    SampleData town = new SampleData(arguments[0], Path.of(arguments[2]), credential);
     town.live();
     Files.writeString(
         Path.of(arguments[3]),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.CheckedHttp.Checked;
-import grapevine.client.endtoend.StubHosts.Mood;
+import grapevine.client.endtoend.FakeOpenDataServer.Mood;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.places.ProviderMode;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class OpenDataTest {
 
   @Test
   void a_restaurant_from_open_data_takes_orders_when_the_providers_fail() throws Exception {
-    try (StubHosts hosts = new StubHosts();
+    try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster = cluster(hosts)) {
       String first = cluster.frontEnd(1);
       String second = cluster.frontEnd(2);
@@ -70,7 +70,7 @@ class OpenDataTest {
 
   @Test
   void many_searches_at_once_cause_one_request_to_the_map() throws Exception {
-    try (StubHosts hosts = new StubHosts();
+    try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster = cluster(hosts)) {
       List<CompletableFuture<Checked>> asked =
           IntStream.range(0, 6)
@@ -89,7 +89,7 @@ class OpenDataTest {
 
   @Test
   void another_replica_manager_asks_when_the_asking_one_stops() throws Exception {
-    try (StubHosts hosts = new StubHosts();
+    try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster = cluster(hosts)) {
       CountDownLatch map = hosts.holdMap();
       await()
@@ -109,7 +109,7 @@ class OpenDataTest {
 
   @Test
   void live_mode_shows_no_samples() throws Exception {
-    try (StubHosts hosts = new StubHosts();
+    try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster =
             new RunningCluster(folder, 1, 1, name -> hosts.settings(name, ProviderMode.LIVE))) {
       String frontEnd = cluster.frontEnd(1);
@@ -124,7 +124,7 @@ class OpenDataTest {
     }
   }
 
-  private RunningCluster cluster(StubHosts hosts) throws Exception {
+  private RunningCluster cluster(FakeOpenDataServer hosts) throws Exception {
     return new RunningCluster(folder, 3, 2, name -> hosts.settings(name, ProviderMode.AUTO));
   }
 

@@ -62,7 +62,7 @@ class PhotosTest {
           HttpRequest.newBuilder(URI.create(cluster.frontEnd(1) + BURGER + "/photos"))
               .header("Authorization", operator(cluster).authorization())
               .header("Content-Type", "image/png")
-              .POST(HttpRequest.BodyPublishers.ofByteArray(Resident.picture(0x228822)))
+              .POST(HttpRequest.BodyPublishers.ofByteArray(OldReleaseUser.picture(0x228822)))
               .build();
       Path obstacle = Files.createFile(folder.resolve("old/rm2/photos"));
       Files.createFile(folder.resolve("old/rm3/photos"));
@@ -85,7 +85,7 @@ class PhotosTest {
     String lost;
     byte[] shown;
     try (RunningCluster cluster = new RunningCluster(folder.resolve("old"), 3, 1)) {
-      Resident boss = operator(cluster);
+      OldReleaseUser boss = operator(cluster);
       kept = showOn(boss, "skin-on-chips", 0xCC8800);
       lost = showOn(boss, "classic-beef-burger", 0x884400);
       shown = fetch(cluster.frontEnd(1), kept).body();
@@ -123,13 +123,13 @@ class PhotosTest {
     }
   }
 
-  private Resident operator(RunningCluster cluster) {
-    Resident boss = new Resident("boss", "correct horse battery", cluster.frontEnd(1), folder);
+  private OldReleaseUser operator(RunningCluster cluster) {
+    OldReleaseUser boss = new OldReleaseUser("boss", "correct horse battery", cluster.frontEnd(1), folder);
     boss.signUp("OPERATOR", RunningCluster.KEY.linkCredential());
     return boss;
   }
 
-  private static String showOn(Resident who, String dish, int colour) {
+  private static String showOn(OldReleaseUser who, String dish, int colour) {
     String picture = who.upload(BURGER, colour);
     who.put(BURGER + "/menu/items/" + dish + "/photo", "{\"picture\": \"%s\"}".formatted(picture));
     return picture;

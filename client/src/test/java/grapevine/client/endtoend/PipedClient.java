@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.client.command.RootCommand;
 import grapevine.client.command.UserTerminal;
 import grapevine.client.dialogue.LineSource;
-import grapevine.client.request.WaitDisplay;
+import grapevine.client.request.WaitIndicator;
 import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class PipedClient implements AutoCloseable {
             true,
             new Screen(out, out, 160, false, "\u00a3"),
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnd),
-            new WaitDisplay(out, false));
+            new WaitIndicator(out, false));
     String[] words =
         Stream.concat(
                 Stream.of(command),

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.client.endtoend.CheckedHttp.Checked;
-import grapevine.client.endtoend.StubHosts.Mood;
+import grapevine.client.endtoend.FakeOpenDataServer.Mood;
 import grapevine.ordering.places.ProviderMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class PostcodeLookupsTest {
   @Test
   void orders_are_delivered_before_the_lookups_with_them_and_after_the_provider_has_failed()
       throws Exception {
-    try (StubHosts hosts = new StubHosts();
+    try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster =
             new RunningCluster(folder, 1, 1, name -> hosts.settings(name, ProviderMode.OFFLINE))) {
       api = cluster.frontEnd(1) + "/v1";

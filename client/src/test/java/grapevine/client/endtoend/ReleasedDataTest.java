@@ -65,8 +65,8 @@ class ReleasedDataTest {
     Path data = folder.resolve("data");
     JsonNode people;
     try (RunningCluster cluster = new RunningCluster(data, 3, 1)) {
-      SmallTown town =
-          new SmallTown(cluster.frontEnd(1), folder, RunningCluster.KEY.linkCredential());
+      SampleData town =
+          new SampleData(cluster.frontEnd(1), folder, RunningCluster.KEY.linkCredential());
       town.live();
       people = Json.mapper().readTree(town.kept().toString());
     }
@@ -83,14 +83,14 @@ class ReleasedDataTest {
       // Some replica managers may have been behind when the cluster was stopped.
       new Customer(folder.resolve("operator.json")).awaitConvergence(frontEnd);
       for (Map.Entry<String, JsonNode> person : people.properties()) {
-        Resident resident = Resident.of(person.getKey(), person.getValue(), frontEnd, folder);
+        OldReleaseUser resident = OldReleaseUser.of(person.getKey(), person.getValue(), frontEnd, folder);
         assertThat(resident.saw()).isNotEmpty();
         resident
             .saw()
             .forEach(
                 (path, seen) ->
                     losses.addAll(
-                        Losses.between(seen, resident.get(path), person.getKey() + ": " + path)));
+                        DataLossFinder.between(seen, resident.get(path), person.getKey() + ": " + path)));
       }
       for (String photo : photosIn(people)) {
         HttpRequest request =

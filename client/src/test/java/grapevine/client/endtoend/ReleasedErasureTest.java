@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The people in the data of the released commits are erased like new ones (R29, R30). */
 class ReleasedErasureTest {
-  /** Of Ann and the guest in {@link SmallTown}, who give the same address. */
+  /** Of Ann and the guest in {@link SampleData}, who give the same address. */
   private static final List<String> MARKS =
       List.of(
           "Ann Lee",
@@ -47,9 +47,9 @@ class ReleasedErasureTest {
     MARKS.forEach(mark -> assertThat(ByteSearch.filesWith(data, mark)).as(mark).isNotEmpty());
     try (RunningCluster cluster = RunningCluster.reopened(data, 3, 1)) {
       cluster.awaitConvergence();
-      Resident boss = resident("boss", cluster);
-      Resident vine = resident("vine", cluster);
-      Resident guest = resident("guest", cluster);
+      OldReleaseUser boss = resident("boss", cluster);
+      OldReleaseUser vine = resident("vine", cluster);
+      OldReleaseUser guest = resident("guest", cluster);
       for (String customer : List.of(ANN, "guest")) {
         for (JsonNode order : ordersOf(customer)) {
           if (List.of("ACCEPTED", "PREPARING").contains(order.path("status").asText())) {
@@ -99,7 +99,7 @@ class ReleasedErasureTest {
         .isEqualTo(ordersOf(ANN).size() + ordersOf("guest").size());
     try (RunningCluster running = RunningCluster.reopened(restored, 1, 1)) {
       running.awaitConvergence();
-      Resident vine = resident("vine", running);
+      OldReleaseUser vine = resident("vine", running);
       for (JsonNode before : ordersOf(ANN)) {
         JsonNode after = vine.get("/v1/orders/" + before.path("id").asText());
         assertThat(after.path("erased").asBoolean()).isTrue();
@@ -115,15 +115,15 @@ class ReleasedErasureTest {
     people = Json.mapper().readTree(zip.resolveSibling("people.json").toFile());
   }
 
-  private Resident resident(String name, RunningCluster cluster) throws IOException {
-    return Resident.of(name, people.path(name), cluster.frontEnd(1), folder);
+  private OldReleaseUser resident(String name, RunningCluster cluster) throws IOException {
+    return OldReleaseUser.of(name, people.path(name), cluster.frontEnd(1), folder);
   }
 
   private JsonNode ordersOf(String customer) {
     return people.path(customer).path("saw").path(ORDERS).path("items");
   }
 
-  private JsonNode takings(Resident owner) {
+  private JsonNode takings(OldReleaseUser owner) {
     LocalDate day = LocalDate.parse(ordersOf(ANN).at("/0/placedAt").asText().substring(0, 10));
     return owner.get(
         "/v1/restaurants/dh1-3le-burger/takings?from="

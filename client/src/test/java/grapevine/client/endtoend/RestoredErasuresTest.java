@@ -39,9 +39,9 @@ class RestoredErasuresTest {
     Path old = folder.resolve("old");
     String erasure;
     try (RunningCluster cluster = new RunningCluster(old, 3, 1)) {
-      Resident leaving = new Resident("leaving", null, cluster.frontEnd(1), folder);
+      OldReleaseUser leaving = new OldReleaseUser("leaving", null, cluster.frontEnd(1), folder);
       String open = order(leaving, ERASED);
-      order(new Resident("staying", null, cluster.frontEnd(1), folder), KEPT);
+      order(new OldReleaseUser("staying", null, cluster.frontEnd(1), folder), KEPT);
       cluster.awaitConvergence();
       assertThat(backUp(cluster, monday.toString())).as(client.err).isZero();
       assertThat(client.out).contains(LIST + " (0)");
@@ -69,7 +69,7 @@ class RestoredErasuresTest {
         .plant(next.resolve("rm1"), new MemberId("rm1", 77));
 
     try (RunningCluster cluster = new RunningCluster(next, 1, 1)) {
-      Resident stranger = new Resident("stranger", null, cluster.frontEnd(1), folder);
+      OldReleaseUser stranger = new OldReleaseUser("stranger", null, cluster.frontEnd(1), folder);
       assertThat(stranger.get("/v1/erasures/" + erasure).path("stage").asText())
           .isEqualTo("COMPLETE");
       await()
@@ -82,7 +82,7 @@ class RestoredErasuresTest {
     assertThat(ByteSearch.filesWith(next.resolve("rm1"), KEPT)).isNotEmpty();
   }
 
-  private static String order(Resident guest, String[] nameAndPhone) {
+  private static String order(OldReleaseUser guest, String[] nameAndPhone) {
     return guest
         .post(
             "/v1/orders",

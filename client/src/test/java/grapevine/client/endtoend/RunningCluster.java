@@ -64,7 +64,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Replica managers and front ends in this JVM with real disks, ports and links. A closed replica
  * manager restarts with its old directory and port. A second cluster in the same directory
  * continues with the data of the first. As an extension of JUnit it runs during all tests of a
- * class. Its timeouts are {@link Patient}.
+ * class. Its timeouts are {@link LongTimeouts}.
  */
 public final class RunningCluster implements AutoCloseable, BeforeAllCallback, AfterAllCallback {
   static final String KEY_TEXT = "ffeeddccbbaa99887766554433221100";
@@ -379,8 +379,8 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         FrontEndProcess.start(
             new FrontEndProcess.Identity("fe9", new HostPort("127.0.0.1", 0), Optional.empty()),
             Access.PLAIN,
-            Patient.frontEnd(List.of(asName), FAN_OUT),
-            new LinkedReplicas("fe9", known, key, limit -> Patient.CALL_MAX),
+            LongTimeouts.frontEnd(List.of(asName), FAN_OUT),
+            new LinkedReplicas("fe9", known, key, limit -> LongTimeouts.CALL_MAX),
             key,
             new ThreadScheduler("fe9"));
     frontEnds.add(frontEnd);
@@ -409,7 +409,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             this::openForcedLog,
             LiveProviders.of(configuration.providers(), HostClock.SYSTEM),
             new ThreadScheduler(configuration.name()),
-            Patient.CALL_MAX);
+            LongTimeouts.CALL_MAX);
     payments.ifPresent(replica::payThrough);
     replica.mailThrough(mail.apply(configuration.name()));
     if (outside != null) {
@@ -429,7 +429,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
       ForcedLogTransport transport,
       ForcedLog.Listener listener)
       throws IOException {
-    ForcedLogSettings settings = Patient.forcedLog(key, founders.size() == 1);
+    ForcedLogSettings settings = LongTimeouts.forcedLog(key, founders.size() == 1);
     RatisForcedLog log =
         RatisForcedLog.open(
             folder, me, founders, !founders.isEmpty(), appliedIndex, transport, listener, settings);
@@ -472,10 +472,10 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             proxies,
             isPlayground,
             stripe == null ? StripeEvents.NONE : new StripeEvents(List.of(stripe.webhookSecret()))),
-        isPlayground ? FrontEndSettings.standard(names, fanOut) : Patient.frontEnd(names, fanOut),
-        new LinkedReplicas(name, addresses, own, limit -> Patient.CALL_MAX),
+        isPlayground ? FrontEndSettings.standard(names, fanOut) : LongTimeouts.frontEnd(names, fanOut),
+        new LinkedReplicas(name, addresses, own, limit -> LongTimeouts.CALL_MAX),
         own,
-        new FastForward(name, () -> frontEndsLead, checksStreams));
+        new FastForwardScheduler(name, () -> frontEndsLead, checksStreams));
   }
 
   @Override

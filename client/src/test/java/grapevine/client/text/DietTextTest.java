@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.client.json.Bill;
-import grapevine.client.json.Codec;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
 import grapevine.ordering.restaurants.DishDetails;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ class DietTextTest {
   }
 
   private static <T> T as(ObjectNode food, Class<T> type) {
-    return Codec.read(food.toString(), type);
+    return JsonCodec.read(food.toString(), type);
   }
 
   private static List<ObjectNode> all() {

@@ -2,7 +2,7 @@ package grapevine.client.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.json.Answer;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.json.Quote;
 import grapevine.client.json.Restaurant;
@@ -20,8 +20,8 @@ class OrderWordsTest {
       new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
   private static final Screen SCREEN = new Screen(NOWHERE, NOWHERE, 120, false, "\u00a3");
 
-  private static Answer json(String text) {
-    return new Answer(text.replace('\'', '"'), false);
+  private static ApiResponse json(String text) {
+    return new ApiResponse(text.replace('\'', '"'), false);
   }
 
   private static Order order(String status) {

@@ -2,7 +2,6 @@ package grapevine.frontend.fake;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.menus.Reading;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;

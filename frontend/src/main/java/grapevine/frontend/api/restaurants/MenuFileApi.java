@@ -12,15 +12,15 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.menus.Corrections;
+import grapevine.menus.ImportOverrides;
 import grapevine.menus.ImportedDish;
-import grapevine.menus.Left;
+import grapevine.menus.SkippedRow;
 import grapevine.menus.MenuExport;
-import grapevine.menus.MenuFile;
+import grapevine.menus.MenuFileReader;
 import grapevine.menus.MenuImport;
-import grapevine.menus.Prices;
-import grapevine.menus.Reading;
-import grapevine.menus.Refusal;
+import grapevine.menus.PriceUnit;
+import grapevine.menus.ImportReport;
+import grapevine.menus.FileRejectionReason;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.accounts.Permission;
@@ -51,7 +51,7 @@ final class MenuFileApi {
     router
         .postFile(
             MENU + "/import",
-            MenuFile.BYTES_MAX,
+            MenuFileReader.BYTES_MAX,
             this::read,
             "dryRun",
             "prices",
@@ -67,15 +67,15 @@ final class MenuFileApi {
       int changed,
       int removed,
       int unchanged,
-      List<Left> left,
-      Reading reading) {}
+      List<SkippedRow> left,
+      ImportReport reading) {}
 
   /** How the file is to be imported. */
-  private record Wanted(Prices prices, boolean replaces, Corrections corrections) {
+  private record Wanted(PriceUnit prices, boolean replaces, ImportOverrides corrections) {
     /** Without corrections it is the text of earlier releases, so a retry may reach either. */
     String asText() {
       String text = "Wanted[prices=" + prices + ", replaces=" + replaces + "]";
-      return corrections.equals(Corrections.NONE) ? text : text + " " + corrections;
+      return corrections.equals(ImportOverrides.NONE) ? text : text + " " + corrections;
     }
   }
 
@@ -96,7 +96,7 @@ final class MenuFileApi {
                         reader
                             .run(
                                 () ->
-                                    MenuFile.read(
+                                    MenuFileReader.read(
                                         request.body(), wanted.prices, wanted.corrections))
                             .thenCompose(
                                 file ->
@@ -105,18 +105,18 @@ final class MenuFileApi {
                                         : save(call, kitchen, file, wanted))));
   }
 
-  private static Prices prices(QueryParameters parameters) {
+  private static PriceUnit prices(QueryParameters parameters) {
     return switch (parameters.text("prices").orElse("")) {
-      case "" -> Prices.UNKNOWN;
-      case "pounds" -> Prices.POUNDS;
-      case "pence" -> Prices.PENCE;
+      case "" -> PriceUnit.UNKNOWN;
+      case "pounds" -> PriceUnit.POUNDS;
+      case "pence" -> PriceUnit.PENCE;
       default -> throw QueryParameters.refusal("prices must be pounds or pence.");
     };
   }
 
-  private static Corrections corrections(QueryParameters parameters) {
+  private static ImportOverrides corrections(QueryParameters parameters) {
     try {
-      return Corrections.of(parameters.text("sheet").orElse(null), parameters.all("column"));
+      return ImportOverrides.of(parameters.text("sheet").orElse(null), parameters.all("column"));
     } catch (IllegalArgumentException wrong) {
       throw QueryParameters.refusal(wrong.getMessage());
     }
@@ -151,8 +151,8 @@ final class MenuFileApi {
     }
     KitchenEdit edit =
         new KitchenEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
-    if (Json.bytes(edit).length > MenuFile.BYTES_MAX) {
-      throw refusal(Refusal.TOO_LARGE.name(), whatToDo(Refusal.TOO_LARGE)).refused();
+    if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
+      throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE)).refused();
     }
     ApiRequest request = call.request();
     // The same file means something else with other parameters, so it is another request.
@@ -174,7 +174,7 @@ final class MenuFileApi {
     return Problem.of(ProblemCode.MENU_FILE_REFUSED, detail).with("reason", reason);
   }
 
-  private static String whatToDo(Refusal refusal) {
+  private static String whatToDo(FileRejectionReason refusal) {
     return switch (refusal) {
       case PRICES_AMBIGUOUS ->
           "Are the prices in pounds or in pence? Send the file again with prices=pounds or"

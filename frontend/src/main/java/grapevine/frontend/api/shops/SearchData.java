@@ -3,7 +3,7 @@ package grapevine.frontend.api.shops;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
-import grapevine.menus.OwnPage;
+import grapevine.menus.ShopPageReader;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -14,7 +14,7 @@ import java.util.Map;
 /**
  * A shop in the words of schema.org, as JSON-LD. Those have nothing for allergens or for the number
  * of choices, so these are {@code additionalProperty} and {@code eligibleQuantity}, which {@link
- * OwnPage} reads.
+ * ShopPageReader} reads.
  */
 final class SearchData {
   private static final String SCHEMA = "https://schema.org";
@@ -58,7 +58,7 @@ final class SearchData {
 
   private static ObjectNode menu(ShopContent content) {
     ObjectNode menu = Json.mapper().createObjectNode().put("@type", "Menu");
-    menu.put("additionalType", OwnPage.TYPE);
+    menu.put("additionalType", ShopPageReader.TYPE);
     for (Menu.Category category : content.menu().categories()) {
       ObjectNode section = add(menu, "hasMenuSection", "MenuSection", category.name());
       for (Menu.Item item : category.items()) {
@@ -101,7 +101,7 @@ final class SearchData {
           word -> diets.add(DIETS.containsKey(word) ? SCHEMA + "/" + DIETS.get(word) : word));
     }
     if (allergens != null) {
-      add(node, "additionalProperty", "PropertyValue", OwnPage.ALLERGENS)
+      add(node, "additionalProperty", "PropertyValue", ShopPageReader.ALLERGENS)
           .put("value", allergens.isEmpty() ? "none" : String.join(", ", allergens));
     }
   }

@@ -7,8 +7,8 @@ import grapevine.common.Json;
 import grapevine.frontend.fake.OpenRestaurant;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.menus.ImportedDish;
-import grapevine.menus.MenuFile;
-import grapevine.menus.Prices;
+import grapevine.menus.MenuFileReader;
+import grapevine.menus.PriceUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +143,7 @@ class StatedClaimsTest {
         Files.list(Path.of("../menus/src/test/resources/grapevine/menus"))) {
       for (Path sample : samples.filter(Files::isRegularFile).sorted().toList()) {
         List<ImportedDish> read =
-            MenuFile.read(Files.readAllBytes(sample), Prices.UNKNOWN).dishes();
+            MenuFileReader.read(Files.readAllBytes(sample), PriceUnit.UNKNOWN).dishes();
         if (read == null || read.isEmpty()) {
           continue;
         }

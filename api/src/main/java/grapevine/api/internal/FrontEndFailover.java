@@ -1,0 +1,277 @@
+package grapevine.api.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import okhttp3.HttpUrl;
+
+/**
+ * Sends a call to each known front end in turn until one responds. Every attempt of a write has the same idempotency key, so retries are safe. After a lost connection, only a success is conclusive: if the next front end rejects the write, the first may still have applied it. Thread-safe.
+ */
+public final class FrontEndFailover implements AutoCloseable {
+  /** Means "not verbose"; compared by identity. */
+  public static final Consumer<String> SILENT = line -> {};
+
+  private static final String SESSIONS = "/v1/sessions";
+  private static final int ROUNDS_MAX = 2;
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
+
+  private final List<HttpUrl> urls;
+  private final CurrentSession session;
+  private final FrontEndConnection connection;
+  private final Consumer<String> notice;
+  private final Consumer<String> verbose;
+  private final Pause pause;
+
+  private volatile int preferred;
+
+  /**
+ * Sleeps between two rounds of attempts. Tests replace it, so that they need not wait.
+ */
+  public interface Pause {
+    /** Waits as long as it is told to. */
+    Pause SLEEPING = duration -> TimeUnit.MILLISECONDS.sleep(duration.toMillis());
+
+    void of(Duration duration) throws InterruptedException;
+  }
+
+  public FrontEndFailover(
+      List<HttpUrl> urls,
+      CurrentSession session,
+      Duration timeout,
+      Consumer<String> notice,
+      Consumer<String> verbose,
+      Pause pause) {
+    this.urls = List.copyOf(urls);
+    this.session = session;
+    this.connection = new FrontEndConnection(session, timeout, verbose);
+    this.notice = notice;
+    this.verbose = verbose;
+    this.pause = pause;
+  }
+
+  /**
+   * Makes sure that the session has a guest. A retry is recognised by its key and its guest
+   * together. So a session without a guest gets one by a read, before the answer to a write can be
+   * lost.
+   */
+  public void ensureGuest() {
+    if (session.session().guest() == null) {
+      send(FrontEndConnection.SMALL_READ);
+    }
+  }
+
+  /** Logs in; all later calls are made as this account. */
+  public Answer logIn(String name, String password) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    Answer answer = send(Call.ask(SESSIONS, body.put("name", name).put("password", password)));
+    keepLogin(answer.json().path("session").asText(null));
+    return answer;
+  }
+
+  public Answer logOut() {
+    Answer answer = send(new Call("DELETE", SESSIONS, null, null, null, null, false));
+    keepLogin(null);
+    return answer;
+  }
+
+  /** Keeps the causal token, which names nobody, so that no answer shows what was erased. */
+  public void forgetSession() {
+    session.change(known -> Session.EMPTY.withCausalToken(known.causalToken()));
+  }
+
+  private void keepLogin(String login) {
+    session.change(known -> known.withLogin(login));
+  }
+
+  /**
+   * Opens one stream for all these watches. It moves to another front end if one fails, until it is
+   * closed.
+   *
+   * @param onEnd gets a {@link RequestFailed} if a front end refuses to continue, or else what a
+   *     watcher has thrown
+   */
+  public LiveStream watch(List<WatchTarget> watches, Consumer<RuntimeException> onEnd) {
+    List<WatchTarget> traced =
+        watches.stream()
+            .map(watch -> new WatchTarget(watch.name(), watch.earlier(), traced(watch.watcher())))
+            .toList();
+    return open(EventFeed.of(traced), onEnd);
+  }
+
+  /** The same for any stream. The watcher gets the data of each event as it is. */
+  public LiveStream follow(
+      Call call, Consumer<JsonNode> watcher, Consumer<RuntimeException> onEnd) {
+    return open(EventFeed.of(call, traced(watcher)), onEnd);
+  }
+
+  private Consumer<JsonNode> traced(Consumer<JsonNode> watcher) {
+    return now -> {
+      connection.reportStorage(now);
+      watcher.accept(now);
+    };
+  }
+
+  private LiveStream open(EventFeed feed, Consumer<RuntimeException> onEnd) {
+    return new LiveStream(
+        urls,
+        connection,
+        session,
+        feed,
+        refusal -> session.session().causalToken() != null && dropToken(refusal),
+        Pause.SLEEPING, // a stream tries for ever, so it must never do without its pauses
+        onEnd);
+  }
+
+  /** Sends a call once and prints nothing, for answers that the client can do without. */
+  public Optional<Answer> askQuietly(Call call) {
+    Attempt attempt = connection.attempt(urls.get(preferred), call);
+    return attempt instanceof Attempt.Answered answered
+        ? Optional.of(answered.answer())
+        : Optional.empty();
+  }
+
+  /** Returns the answer, or throws {@link RequestFailed} if no front end gave one. */
+  public Answer send(Call call) {
+    if (call.writes()) {
+      verbose.accept("idempotency key " + call.idempotencyKey());
+    }
+    boolean lost = false;
+    Problem last = null;
+    for (int round = 1; round <= ROUNDS_MAX; round++) {
+      Duration retryAfter = null;
+      int at = preferred; // other threads may change it
+      for (int i = 0; i < urls.size(); i++, at = (at + 1) % urls.size()) {
+        Attempt attempt = attemptWithSession(urls.get(at), call, lost);
+        if (attempt instanceof Attempt.Answered answered) {
+          return answered.answer();
+        }
+        if (attempt instanceof Attempt.Refused refused) {
+          throw failure(refused.problem(), call, lost);
+        }
+        if (attempt instanceof Attempt.NotTaken notTaken && notTaken.retryAfter() != null) {
+          retryAfter = notTaken.retryAfter();
+        }
+        lost |= attempt instanceof Attempt.Lost;
+        last = ((Attempt.Failed) attempt).problem();
+        goToNext(at, last, i + 1 < urls.size());
+      }
+      if (round < ROUNDS_MAX && !waitForAnotherRound(retryAfter, lost, call)) {
+        break;
+      }
+    }
+    throw failure(last, call, lost);
+  }
+
+  private void goToNext(int at, Problem problem, boolean anotherIsLeft) {
+    HttpUrl failed = urls.get(at);
+    int next = (at + 1) % urls.size();
+    preferred = next;
+    String why = problem.status() == 0 ? problem.detail() : failed + ": " + problem.title();
+    verbose.accept(anotherIsLeft ? why + "; trying " + urls.get(next) : why);
+    notice.accept(problem.title() + (anotherIsLeft ? "; trying another server" : ""));
+  }
+
+  private boolean waitForAnotherRound(Duration retryAfter, boolean lost, Call call) {
+    boolean worthIt = lost || (retryAfter != null && retryAfter.compareTo(PAUSE_MAX) <= 0);
+    if (!worthIt) {
+      return false;
+    }
+    notice.accept("Trying again." + (call.writes() ? " The request will not be applied twice." : ""));
+    Duration wait = retryAfter == null ? Duration.ZERO : retryAfter;
+    verbose.accept("waiting " + wait.toMillis() + " ms before the next round");
+    try {
+      pause.of(wait);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Sends a call once. If the token or guest is refused, removes it and sends the call again. */
+  private Attempt attemptWithSession(HttpUrl frontEnd, Call call, boolean lost) {
+    String login = session.session().login();
+    Attempt attempt = connection.attempt(frontEnd, call);
+    if (attempt instanceof Attempt.Answered) {
+      session.accepted();
+    }
+    if (!(attempt instanceof Attempt.Refused refused)) {
+      return attempt;
+    }
+    if (refused.problem().code().startsWith("SESSION_") && login != null) {
+      // Not repeated as a guest: the call was meant for the account.
+      if (session.isForeign()) {
+        session.startAnew();
+        notice.accept("You are not logged in at this cluster.");
+      } else {
+        // Another thread may have logged in again.
+        session.change(known -> login.equals(known.login()) ? known.withLogin(null) : known);
+        notice.accept("You are no longer logged in.");
+      }
+      return attempt;
+    }
+    if (refused.problem().status() != 400) {
+      return attempt;
+    }
+    String code = refused.problem().code();
+    if (dropToken(refused.problem())) {
+      return connection.attempt(frontEnd, call);
+    }
+    if (code.equals("GUEST_INVALID") && session.isForeign() && login == null) {
+      session.startAnew();
+      return connection.attempt(frontEnd, call);
+    }
+    if (code.equals("GUEST_INVALID") && !lost) { // another guest would make a second order
+      session.change(known -> Session.EMPTY.withLogin(known.login()));
+      notice.accept(
+          "Grapevine does not recognise this session, so you continue as a new guest."
+              + " Your earlier orders are no longer listed.");
+      return connection.attempt(frontEnd, call);
+    }
+    return attempt;
+  }
+
+  /** Every token problem is solved by going on without the token. */
+  private boolean dropToken(Problem problem) {
+    boolean isTokenProblem = problem.status() == 400 && problem.code().startsWith("TOKEN_");
+    if (isTokenProblem) {
+      session.change(known -> known.withCausalToken(null));
+      notice.accept(
+          problem.code().equals("TOKEN_DATA_LOST")
+              ? "Grapevine was restored from a backup, and your latest changes may be lost."
+                  + " Please check your orders."
+              : "Part of your session is out of date ("
+                  + problem.code()
+                  + "); continuing without it.");
+    }
+    return isTokenProblem;
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+
+  private static RequestFailed failure(Problem last, Call call, boolean lost) {
+    if (lost) {
+      String detail =
+          "The request may have been applied. Last response: " + last.title() + ". " + last.detail();
+      Problem unknown =
+          new Problem(
+              last.status(),
+              Problem.OUTCOME_UNKNOWN,
+              "We do not know whether the request succeeded",
+              detail,
+              last.json(),
+              last.text());
+      return new RequestFailed(unknown, call.idempotencyKey());
+    }
+    return new RequestFailed(last, call.idempotencyKey());
+  }
+}

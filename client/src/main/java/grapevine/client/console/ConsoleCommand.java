@@ -1,0 +1,43 @@
+package grapevine.client.console;
+
+import java.util.List;
+
+/**
+ * A command that users type in the live view of a kitchen or courier. {@code usage} shows its arguments, and {@code argument} is the type of the first argument.
+ */
+record ConsoleCommand(String name, String usage, String description, Argument argument, Action action) {
+  /** A command whose arguments Tab does not complete. */
+  static ConsoleCommand of(String name, String usage, String description, Action action) {
+    return new ConsoleCommand(name, usage, description, Argument.NONE, action);
+  }
+
+  static ConsoleCommand ofOrder(String name, String usage, String description, Action action) {
+    return new ConsoleCommand(name, usage, description, Argument.ORDER, action);
+  }
+
+  static ConsoleCommand ofDish(String name, String usage, String description, Action action) {
+    return new ConsoleCommand(name, usage, description, Argument.DISH, action);
+  }
+
+  enum Argument {
+    NONE,
+    ORDER,
+    DISH
+  }
+
+  /**
+ * Runs a live view command with the text typed after its name, and returns the lines to print.
+ */
+  interface Action {
+    List<String> run(String arguments);
+  }
+
+  /** Thrown by an action if the arguments are wrong. The live view adds the usage. */
+  static final class UsageError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    UsageError(String message) {
+      super(message, null, false, false);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package grapevine.client.dialogue;
+
+import grapevine.ordering.text.TypedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Asks for the customer's name, address and notes, one field at a time. Typing {@code b} goes back one field.
+ */
+record AddressStep(DialogueContext conversation) {
+  private static final int TEXT_CHARS_MAX = 100;
+  private static final int NOTE_CHARS_MAX = 500;
+
+  /**
+ * One field of the address form. Pressing Enter keeps its previous value.
+ */
+  private record Field(
+      String label, boolean required, int charsMax, Supplier<String> get, Consumer<String> set) {}
+
+  DialogueStep run() {
+    List<Field> fields = fields(conversation.draft());
+    int at = 0;
+    while (at < fields.size()) {
+      PromptReply reply = ask(fields.get(at));
+      if (reply.isText()) {
+        at++;
+      } else if (reply.isBack() && at > 0) {
+        at--;
+      } else {
+        return conversation.backOrLeave(reply, DialogueStep.REVIEW);
+      }
+    }
+    return DialogueStep.PLACE;
+  }
+
+  private static List<Field> fields(OrderDraft draft) {
+    List<Field> fields = new ArrayList<>();
+    fields.add(new Field("Name", true, TEXT_CHARS_MAX, () -> draft.name, v -> draft.name = v));
+    if (!draft.collection) {
+      fields.add(
+          new Field(
+              "House and street", true, TEXT_CHARS_MAX, () -> draft.line1, v -> draft.line1 = v));
+      fields.add(
+          new Field(
+              "Address line 2",
+              false,
+              TEXT_CHARS_MAX,
+              () -> draft.line2,
+              v -> draft.line2 = v));
+    }
+    fields.add(new Field("Phone", true, TEXT_CHARS_MAX, () -> draft.phone, v -> draft.phone = v));
+    fields.add(new Field("Note", false, NOTE_CHARS_MAX, () -> draft.note, v -> draft.note = v));
+    return fields;
+  }
+
+  private PromptReply ask(Field field) {
+    while (true) {
+      String old = field.get().get();
+      String hint =
+          old.isEmpty() ? (field.required() ? "" : " (Enter for none)") : " [" + old + "]";
+      PromptReply reply =
+          conversation.ask(
+              field.label() + hint,
+              "The restaurant and the courier see this. Enter keeps the text in brackets, -"
+                  + " clears it.");
+      if (!reply.isText()) {
+        return reply;
+      }
+      String value = reply.text().isEmpty() ? old : reply.text();
+      value = value.equals("-") ? "" : value;
+      if (value.isEmpty() && field.required()) {
+        conversation.screen().line("Please fill this in.");
+      } else if (TypedText.length(value) > field.charsMax()) {
+        conversation.screen().line("Please use at most " + field.charsMax() + " characters.");
+      } else {
+        field.set().accept(value);
+        return reply;
+      }
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package grapevine.client.dialogue;
+
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Order;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.ProblemText;
+import grapevine.client.text.Screen;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks for confirmation and places the order. After an attempt that got no response, the user cannot go back to the basket: a changed basket needs a new idempotency key and could become a second order.
+ */
+record PlaceOrderStep(DialogueContext conversation) {
+
+  DialogueStep run() {
+    Screen screen = conversation.screen();
+    OrderDraft draft = conversation.draft();
+    String total = screen.money(draft.quote.totalPence());
+    Optional<PromptReply> instead = askHowToPay();
+    if (instead.isPresent()) {
+      return conversation.backOrLeave(instead.get(), DialogueStep.DETAILS);
+    }
+    while (!draft.outcomeUnknown) {
+      PromptReply reply =
+          conversation.ask("Place this order for " + total + "? (yes/no)", "Type yes to order.");
+      if (!reply.isText()) {
+        return conversation.backOrLeave(reply, DialogueStep.DETAILS);
+      }
+      if (reply.says("no") || reply.says("n")) {
+        screen.line("Not placed.");
+        return DialogueStep.REVIEW;
+      }
+      if (reply.says("yes") || reply.says("y")) {
+        break;
+      }
+    }
+    return place();
+  }
+
+  /**
+   * Only people are asked: piped answers that were written for earlier releases have none for this.
+   * Returns the reply of somebody who goes back or leaves.
+   */
+  private Optional<PromptReply> askHowToPay() {
+    OrderDraft draft = conversation.draft();
+    List<String> words = PaymentMethodParser.of(draft.quote.paymentMethods());
+    boolean isChosen =
+        draft.paymentMethod != null && words.contains(PaymentMethodParser.of(draft.paymentMethod));
+    if (isChosen || words.isEmpty() || draft.outcomeUnknown || !conversation.prompt().isPerson()) {
+      return Optional.empty();
+    }
+    String choices = String.join(", ", words);
+    while (true) {
+      PromptReply reply =
+          conversation.ask(
+              Question.ofWords(
+                  "How would you like to pay? (" + choices + ")",
+                  "Cash and card are paid at the door. For online payment you get a link. Press Enter to pay at the door.",
+                  words));
+      if (!reply.isText()) {
+        return Optional.of(reply);
+      }
+      Optional<PaymentMethod> method =
+          PaymentMethodParser.parse(reply.text()).filter(it -> words.contains(PaymentMethodParser.of(it)));
+      if (method.isPresent() || reply.text().isEmpty()) {
+        draft.paymentMethod = method.orElse(null);
+        return Optional.empty();
+      }
+      conversation.say("This restaurant accepts: " + choices + ".");
+    }
+  }
+
+  private DialogueStep place() {
+    OrderDraft draft = conversation.draft();
+    Screen screen = conversation.screen();
+    screen.paragraph("Placing your order ...");
+    while (true) {
+      try {
+        Request request = Requests.place(draft.request(), draft.idempotencyKey());
+        return placed(conversation.api().send(request).as(Order.class));
+      } catch (GrapevineException failure) {
+        ProblemText.lines(screen, failure).forEach(screen::line);
+        draft.outcomeUnknown |= failure.code().equals("OUTCOME_UNKNOWN");
+        boolean retryHelps = ExitCode.of(failure) == ExitCode.UNREACHABLE;
+        if (!draft.outcomeUnknown && !retryHelps) {
+          draft.startNewCheckout();
+          return reviewAgain();
+        }
+      }
+      PromptReply reply =
+          conversation.ask(
+              "Enter to try again", "Press Enter to try again. Your food is ordered only once.");
+      if (reply.isBack() && draft.outcomeUnknown) {
+        screen.paragraph("You cannot go back until we know whether your order was placed.");
+      } else if (!reply.isText()) {
+        return leaveOrBack(reply);
+      }
+    }
+  }
+
+  private DialogueStep placed(Order order) {
+    OrderDraft draft = conversation.draft();
+    Screen screen = conversation.screen();
+    draft.outcomeUnknown = false;
+    draft.orderId = order.id();
+    screen
+        .wrap("Placed: order " + draft.orderId)
+        .forEach(line -> screen.line(screen.good(screen.bold(line))));
+    screen.paragraph(OrderText.safety(order));
+    return order.isAwaitingPayment() ? new PayStep(conversation).run(order) : DialogueStep.FOLLOW;
+  }
+
+  /** After a refusal, shows the bill again, because the price may have changed. */
+  private DialogueStep reviewAgain() {
+    PromptReply reply = conversation.ask("Enter to see the bill again", "The price may have changed.");
+    return reply.isText() ? DialogueStep.REVIEW : conversation.backOrLeave(reply, DialogueStep.DETAILS);
+  }
+
+  private DialogueStep leaveOrBack(PromptReply reply) {
+    DialogueStep next = conversation.backOrLeave(reply, DialogueStep.DETAILS);
+    if (next == DialogueStep.LEAVE && !conversation.draft().outcomeUnknown) {
+      conversation.draft().exitCode = ExitCode.UNREACHABLE;
+    }
+    return next;
+  }
+}

@@ -1,0 +1,71 @@
+package grapevine.client.dialogue;
+
+import grapevine.api.Subscription;
+import grapevine.client.json.Order;
+import grapevine.client.json.TextSanitizer;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.Screen;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Shows each status change of the placed order, until the order is finished or the user presses Enter. The user can then place a new order.
+ */
+record TrackOrderStep(DialogueContext conversation) {
+  private static final String HELP =
+      "Status changes appear here automatically. Press Enter to stop following the" + " order; this does not cancel it, and you can order something else. To cancel" + " the order, use grapevine cancel.";
+
+  private static final int EVENTS_AHEAD_MAX = 100;
+  private static final Duration LOOK = Duration.ofMillis(100);
+
+  /** How long to wait for the first event, even if the input has ended. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  DialogueStep run() {
+    Screen screen = conversation.screen();
+    String orderId = conversation.draft().orderId;
+    screen.paragraph("Following your order live. Press Enter to stop, or type ? for help.");
+    BlockingQueue<Order> news = new LinkedBlockingQueue<>(EVENTS_AHEAD_MAX);
+    try (Subscription stream = conversation.api().followOrder(orderId, news::offer)) {
+      show(stream, news);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    screen.paragraph("To see it again: grapevine show " + TextSanitizer.clean(orderId));
+    return conversation.prompt().isPerson() ? DialogueStep.POSTCODE : DialogueStep.LEAVE;
+  }
+
+  private void show(Subscription stream, BlockingQueue<Order> news) throws InterruptedException {
+    long patienceEnds = System.nanoTime() + PATIENCE.toNanos();
+    String shown = "";
+    while (true) {
+      Order order = news.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+      if (order != null) {
+        String status = OrderText.progress(order);
+        if (!status.equals(shown)) {
+          conversation.say(status);
+          shown = status;
+        }
+        if (order.isFinal()) {
+          return;
+        }
+      } else if (stream.isOver()) {
+        conversation.screen().line("Live updates have stopped.");
+        return;
+      }
+      boolean mayStop = !shown.isEmpty() || System.nanoTime() > patienceEnds;
+      LineSource.Typed typed =
+          order == null && mayStop
+              ? conversation.prompt().typedWithin(Duration.ZERO)
+              : LineSource.Typed.NOTHING;
+      if (typed == LineSource.Typed.ANYTHING) {
+        return;
+      }
+      if (typed == LineSource.Typed.HELP) {
+        conversation.say(HELP);
+      }
+    }
+  }
+}

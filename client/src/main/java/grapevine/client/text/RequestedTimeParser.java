@@ -1,0 +1,58 @@
+package grapevine.client.text;
+
+import static grapevine.client.text.LondonTime.LONDON;
+
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.TextStyle;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Parses the time that a customer wants an order for, in London time: 18:30, tomorrow 18:30, fri 18:30 or 2026-12-24 18:30.
+ */
+public final class RequestedTimeParser {
+  public static final String EXAMPLES = "18:30, tomorrow 18:30, fri 18:30 or 2026-12-24 18:30";
+
+  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm", Locale.UK);
+
+  private RequestedTimeParser() {}
+
+  /** The time in RFC 3339, as the API wants it. Empty if the text is no time. */
+  public static Optional<String> parse(String typed, Instant now) {
+    String text = typed.strip().toLowerCase(Locale.ROOT);
+    try {
+      if (text.endsWith("z")) {
+        return Optional.of(Instant.parse(text.toUpperCase(Locale.ROOT)).toString());
+      }
+      int space = text.lastIndexOf(' ');
+      LocalTime time = LocalTime.parse(text.substring(space + 1), CLOCK);
+      LocalDate today = now.atZone(LONDON).toLocalDate();
+      LocalDate day = space < 0 ? today : day(text.substring(0, space).strip(), today);
+      return Optional.of(day.atTime(time).atZone(LONDON).toInstant().toString());
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static LocalDate day(String text, LocalDate today) {
+    if (text.equals("today")) {
+      return today;
+    }
+    if (text.equals("tomorrow")) {
+      return today.plusDays(1);
+    }
+    for (DayOfWeek day : DayOfWeek.values()) {
+      String name = day.getDisplayName(TextStyle.FULL, Locale.UK).toLowerCase(Locale.ROOT);
+      if (text.length() >= 3 && name.startsWith(text)) {
+        return today.with(TemporalAdjusters.next(day));
+      }
+    }
+    return LocalDate.parse(text);
+  }
+}

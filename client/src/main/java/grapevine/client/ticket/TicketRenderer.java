@@ -1,0 +1,204 @@
+package grapevine.client.ticket;
+
+import grapevine.client.json.Bill;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Order;
+import grapevine.client.text.LondonTime;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.PaymentText;
+import grapevine.client.text.Screen;
+import grapevine.client.ticket.EscPos.Size;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Lays out an order's printed tickets. The kitchen ticket has large text and no dish prices; the bag ticket has prices. One instance makes all tickets of a live view, on one thread at a time.
+ */
+public final class TicketRenderer {
+  private final PaperWidth roll;
+  private final DishLabels labels = new DishLabels();
+
+  public TicketRenderer(PaperWidth roll) {
+    this.roll = roll;
+  }
+
+  /** Takes the restaurant's dishes, to know which ones look alike on paper. */
+  public void learnMenu(List<Dish> dishes) {
+    labels.learnMenu(dishes);
+  }
+
+  /** The dishes that the order's ticket has by number, with the letters that a screen can show. */
+  public List<String> numbered(Order order) {
+    labels.learnOrder(order);
+    return order.lines().stream().filter(labels::isNumbered).map(labels::of).toList();
+  }
+
+  /**
+   * The ticket for those who cook.
+   *
+   * @param before the order as it was printed last; null for its first ticket. What has changed
+   *     since is marked
+   */
+  public byte[] forKitchen(Order order, Order before) {
+    EscPos paper = begin(order);
+    if (order.isCalledOff()) {
+      return calledOff(paper, order);
+    }
+    if (before != null) {
+      String again = isSame(order, before) ? "AGAIN" : "CHANGED";
+      paper.line(Size.LARGE, true, before.isCalledOff() ? "NOT CANCELLED" : again);
+      if (order.hasLostPaymentSince(before)) {
+        paper.line(Size.LARGE, true, "NO LONGER PAID");
+      }
+    }
+    head(paper, order);
+    paper.line(Size.TALL, order.recipient().name().toString());
+    if (order.mentionsAllergy()) {
+      paper.line(Size.LARGE, true, "ALLERGY");
+    }
+    notes(paper, order, before);
+    paper.rule();
+    Map<String, Integer> old = before == null ? Map.of() : dishes(before);
+    Map<String, Integer> now = dishes(order);
+    now.forEach(
+        (dish, quantity) ->
+            dish(paper, dish, quantity, before == null ? quantity : old.getOrDefault(dish, 0)));
+    old.forEach(
+        (dish, quantity) ->
+            dish(paper, dish, now.getOrDefault(dish, 0), now.containsKey(dish) ? -1 : quantity));
+    paper.rule();
+    due(paper, order);
+    paper.line(
+        Size.NORMAL,
+        "Placed "
+            + LondonTime.clock(order.placedAt())
+            + (order.byTelephone() ? " by telephone" : ""));
+    return end(paper, order);
+  }
+
+  /** The ticket that leaves the house with the food. */
+  public byte[] forBag(Order order) {
+    EscPos paper = begin(order);
+    if (order.isCalledOff()) {
+      return calledOff(paper, order);
+    }
+    head(paper, order);
+    for (String line : OrderText.people(order)) {
+      paper.line(Size.TALL, line);
+    }
+    paper.rule();
+    for (Bill.Line line : order.lines()) {
+      paper.line(Size.NORMAL, bill(line.quantity() + " x " + labels.of(line), line.linePence()));
+    }
+    paper.rule();
+    amount(paper, "Voucher", -order.discountPence());
+    amount(paper, "Delivery", order.deliveryFeePence());
+    amount(paper, "Service", order.serviceFeePence());
+    amount(paper, "Tip", order.tipPence());
+    paper.line(Size.TALL, bill("Total", order.totalPence()));
+    due(paper, order);
+    return end(paper, order);
+  }
+
+  private EscPos begin(Order order) {
+    labels.learnOrder(order);
+    return new EscPos(roll);
+  }
+
+  /** Its dishes are small and have no quantities, so that nobody takes it for an order. */
+  private byte[] calledOff(EscPos paper, Order order) {
+    paper.line(Size.LARGE, true, "CANCELLED");
+    paper.line(Size.LARGE, order.number());
+    paper.line(Size.TALL, order.recipient().name().toString());
+    paper.line(Size.TALL, "Do not cook or hand over.");
+    paper.line(Size.NORMAL, OrderText.ending(order));
+    paper.rule();
+    order.lines().forEach(line -> paper.line(Size.NORMAL, "Stop: " + labels.of(line)));
+    return end(paper, order);
+  }
+
+  private static byte[] end(EscPos paper, Order order) {
+    if (paper.hasLostLetters()) {
+      paper.line(
+          Size.NORMAL,
+          true,
+          "Some characters could not be printed. Read " + OrderText.number(order) + " on the screen.");
+    }
+    return paper.cut();
+  }
+
+  private static void head(EscPos paper, Order order) {
+
+    paper.line(Size.LARGE, order.number());
+    String ready = order.readyAt();
+    paper.line(
+        Size.TALL,
+        (order.isDelivery() ? "Delivery" : "Collection")
+            + (ready.isEmpty() ? "" : ", ready at " + LondonTime.clock(ready)));
+    String wanted = order.wantedAt();
+    if (!wanted.isEmpty()) {
+      paper.line(Size.TALL, true, "For " + LondonTime.dated(wanted));
+    }
+  }
+
+  private static void due(EscPos paper, Order order) {
+    String due = PaymentText.due(order, "\u00a3");
+    if (!due.isEmpty()) {
+      paper.line(Size.TALL, true, due);
+    }
+  }
+
+  private static void notes(EscPos paper, Order order, Order before) {
+    List<String> note = order.note().lines();
+    boolean isNew = before != null && !note.equals(before.note().lines());
+    for (String line : note) {
+      paper.line(Size.TALL, isNew, line);
+    }
+    // People write of an allergy in the wrong field too.
+    if (order.mentionsAllergy()) {
+      order.doorNote().lines().forEach(line -> paper.line(Size.TALL, "At the door: " + line));
+    }
+  }
+
+  /**
+   * @param before how many there were; -1 if this line says nothing new
+   */
+  private static void dish(EscPos paper, String dish, int quantity, int before) {
+    if (before == quantity) {
+      paper.line(Size.TALL, quantity + " x " + dish);
+    } else if (before == 0) {
+      paper.line(Size.TALL, true, "ADDED: " + quantity + " x " + dish);
+    } else if (before > 0) {
+      paper.line(Size.TALL, true, "NOW " + quantity + " x " + dish + " (was " + before + ")");
+    }
+  }
+
+  private boolean isSame(Order order, Order before) {
+    return order.paid() == before.paid()
+        && dishes(order).equals(dishes(before))
+        && order.note().lines().equals(before.note().lines());
+  }
+
+  /** The quantity of each dish with its choices and its own note. */
+  private Map<String, Integer> dishes(Order order) {
+    labels.learnOrder(order);
+    Map<String, Integer> dishes = new LinkedHashMap<>();
+    for (Bill.Line line : order.lines()) {
+      String note = line.note().toString();
+      String dish = labels.of(line) + (note.isEmpty() ? "" : ": " + note);
+      dishes.merge(dish, line.quantity(), Integer::sum);
+    }
+    return dishes;
+  }
+
+  private static void amount(EscPos paper, String label, long pence) {
+    if (pence != 0) {
+      paper.line(Size.NORMAL, bill(label, pence));
+    }
+  }
+
+  private static String bill(String label, long pence) {
+    return label + ": " + Screen.money(pence, "\u00a3");
+  }
+}

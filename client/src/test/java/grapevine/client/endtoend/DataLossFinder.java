@@ -1,0 +1,65 @@
+package grapevine.client.endtoend;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.ordering.restaurants.DishDetails;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds data that is in an earlier response but missing from a later one. New fields and appended items are not losses.
+ */
+final class DataLossFinder {
+  /** Fields that depend on the time of day or on the state of the cluster. */
+  private static final Set<String> MOVING =
+      Set.of(
+          "openNow",
+          "settled",
+          "durability",
+          "degraded",
+          "etaMinutes",
+          "distanceMetres",
+          "expiresAt");
+
+  private final List<String> found = new ArrayList<>();
+
+  private DataLossFinder() {}
+
+  /**
+   * @param where the prefix of each message
+   */
+  static List<String> between(JsonNode before, JsonNode now, String where) {
+    DataLossFinder losses = new DataLossFinder();
+    losses.compare(before, now, where);
+    return losses.found;
+  }
+
+  private void compare(JsonNode before, JsonNode now, String where) {
+    if (before.isObject() && now.isObject()) {
+      for (Map.Entry<String, JsonNode> field : before.properties()) {
+        if (!MOVING.contains(field.getKey()) && !wasMadeUp(before, field.getKey(), where)) {
+          compare(field.getValue(), now.path(field.getKey()), where + "/" + field.getKey());
+        }
+      }
+    } else if (before.isArray() && now.isArray()) {
+      for (int i = 0; i < before.size(); i++) {
+        compare(before.get(i), now.path(i), where + "/" + i);
+      }
+    } else if (now.isMissingNode()) {
+      found.add(where + " is gone, was " + before);
+    } else if (!before.equals(now)) {
+      found.add(where + " is " + now + ", was " + before);
+    }
+  }
+
+  /**
+   * Earlier releases showed a choice of a sample menu that stated nothing with all four diets and
+   * no allergens. That was wrong, so it is no loss. {@code StatedClaimsTest} holds what is right.
+   */
+  private static boolean wasMadeUp(JsonNode choice, String field, String where) {
+    return where.matches(".*/restaurants/dh1-3le-.*/choices/\\d+")
+        && choice.path("diet").size() == DishDetails.DIETS.size()
+        && (field.equals("diet") || (field.equals("allergens") && choice.path(field).isEmpty()));
+  }
+}

@@ -1,0 +1,279 @@
+package grapevine.client.ticket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.client.json.JsonCodec;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Order;
+import grapevine.common.Json;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TicketRendererTest {
+  private static final Charset PAGE_858 = Charset.forName("IBM00858");
+
+  private final TicketRenderer tickets = new TicketRenderer(PaperWidth.MM_80);
+
+  private static JsonNode order(String name, String note, String lines) {
+    String json =
+        """
+        {"id":"o-1","number":"KD 471","service":"DELIVERY","postcode":"DH1 3LE","totalPence":1750,\
+        "placedAt":"2026-07-01T18:00:00Z","readyAt":"2026-07-01T18:25:00Z","mentionsAllergy":true,\
+        "deliverTo":{"name":"%s","line1":"1 North Road","phone":"0191 496 0000"},"note":"%s",\
+        "lines":[%s]}""";
+    return Json.read(json.formatted(name, note, lines), JsonNode.class);
+  }
+
+  private static String line(int quantity, String name) {
+    return "{\"name\":\"%s\",\"quantity\":%d,\"linePence\":850,\"choices\":[\"Hot\"]}"
+        .formatted(name, quantity);
+  }
+
+  /** The printed lines, without commands. */
+  private static List<String> text(byte[] ticket) {
+    String printed =
+        new String(ticket, PAGE_858)
+            .replaceAll("(?s)\u001b@\u001c\\.\u001bt.|\u001d[!B].|\u001bd.\u001dV.", "");
+    return printed.lines().toList();
+  }
+
+  @Test
+  void a_kitchen_reads_number_allergy_and_dishes_and_no_prices() {
+    List<String> text = text(forKitchen(tickets, order("Ada", "Nut free", line(2, "Pie")), null));
+    assertThat(text)
+        .contains("KD 471", "Delivery, ready at 19:25", "Ada", "ALLERGY", "Nut free")
+        .contains("2 x Pie (Hot)", "Placed 19:00")
+        .noneMatch(line -> line.contains("\u00a3"));
+  }
+
+  @Test
+  void a_bag_has_the_address_and_the_prices() {
+    assertThat(text(forBag(tickets, order("Ada", "Ring", line(2, "Pie")))))
+        .contains("For Ada, 1 North Road, DH1 3LE, 0191 496", "0000", "Note: Ring")
+        .contains("2 x Pie (Hot): \u00a38.50", "Total: \u00a317.50");
+  }
+
+  @Test
+  void an_order_for_later_has_its_date() {
+    JsonNode order = order("Ada", "", line(1, "Pie"));
+    ((ObjectNode) order).put("wantedAt", "2026-12-24T12:30:00Z");
+    assertThat(text(forKitchen(tickets, order, null))).contains("For Thu 24 Dec 12:30");
+  }
+
+  @Test
+  void what_was_added_later_is_marked() {
+    JsonNode before = order("Ada", "Ring", line(2, "Pie") + "," + line(1, "Tea"));
+    JsonNode now =
+        order("Ada", "Ring", line(1, "Pie") + "," + line(1, "Tea") + "," + line(3, "Bun"));
+    assertThat(text(forKitchen(tickets, now, before)))
+        .contains("CHANGED", "NOW 1 x Pie (Hot) (was 2)", "1 x Tea (Hot)", "ADDED: 3 x Bun (Hot)");
+    assertThat(text(forKitchen(tickets, before, now)))
+        .contains("NOW 0 x Bun (Hot) (was 3)", "NOW 2 x Pie (Hot) (was 1)");
+    assertThat(text(forKitchen(tickets, now, now))).contains("AGAIN").doesNotContain("CHANGED");
+  }
+
+  /** The printer's code page has pounds, accents and euros, but no other scripts. */
+  @Test
+  void letters_are_printed_as_far_as_the_printer_knows_them() {
+    assertThat(CodePage.printable("\u00a35 caf\u00e9 \u20ac2"))
+        .isEqualTo("\u00a35 caf\u00e9 \u20ac2");
+    assertThat(CodePage.printable("\u015eule \u201cX\u201d \u2026")).isEqualTo("Sule \"X\" ...");
+    assertThat(CodePage.printable("\u0645\u062d\u0645\u062f")).isEqualTo("????");
+    byte[] line = new EscPos(PaperWidth.MM_80).line(EscPos.Size.NORMAL, "\u00a3\u00e9\u20ac").cut();
+    assertThat(line).containsSequence((byte) 0x9c, (byte) 0x82, (byte) 0xd5);
+  }
+
+  @Test
+  void a_customers_text_never_reaches_the_printer_as_a_command() {
+    String evil = "\\u001b@\\u001dV\\u0000\\u0007\\u0010\\u007f\\u009b\\u202eA\\u2302\\u263a";
+    byte[] ticket = forKitchen(tickets, order(evil, evil, line(1, evil)), null);
+    String lost = "@VA\u5bab\u4fdd";
+    byte[] plain = forKitchen(tickets, order(lost, lost, line(1, lost)), null);
+    assertThat(controls(ticket)).isEqualTo(controls(plain));
+  }
+
+  private static List<Byte> controls(byte[] ticket) {
+    List<Byte> controls = new ArrayList<>();
+    for (byte b : ticket) {
+      if ((b >= 0 && b < ' ') || b == 0x7f) {
+        controls.add(b);
+      }
+    }
+    return controls;
+  }
+
+  @Test
+  void a_printer_leaves_its_chinese_mode_before_it_gets_a_pound_sign() {
+    assertThat(forBag(tickets, order("Ada", "", line(1, "Pie"))))
+        .startsWith(new byte[] {0x1b, '@', 0x1c, '.', 0x1b, 't', 19});
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "Go\u0142\u0105bki,Golabki",
+        "B\u0153uf bourguignon,Boeuf bourguignon",
+        "Micha\u0142,Michal",
+        "\u0141\u00f3d\u017a,L\u00f3dz",
+        "\u0152ufs,Oeufs",
+        "\u0110\u1eadu ph\u1ee5,Dau phu",
+        "K\u0131s\u0131r,Kisir",
+        "\u0130skender,Iskender",
+        "\u0126ob\u017c,Hobz",
+        "\u015e\u0259ki,Seki",
+        "Hawai\u02bbi,Hawai'i",
+        "\u2153 lb,1/3 lb",
+        "Stir\u2011fry,Stir-fry",
+        "Cafe\u0301,Caf\u00e9"
+      })
+  void latin_letters_are_never_lost(String text, String printed) {
+    assertThat(CodePage.printable(text)).isEqualTo(printed);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void every_line_fits_the_paper(PaperWidth paper) {
+    TicketRenderer sized = new TicketRenderer(paper);
+    String name = "Slow-cooked shoulder of lamb with " + "very".repeat(20) + " sweet onions";
+    JsonNode order = order(name, name, line(12, name));
+    for (byte[] ticket :
+        List.of(
+            forKitchen(sized, order, order),
+            forBag(sized, order),
+            forKitchen(sized, cancelled(order), order))) {
+      assertThat(text(ticket))
+          .contains("-".repeat(paper == PaperWidth.MM_58 ? 32 : 42))
+          .allMatch(line -> line.length() <= paper.columns)
+          .anyMatch(line -> line.contains("shoulder"));
+    }
+  }
+
+  @Test
+  void dishes_of_one_name_are_two_lines_with_their_headings() {
+    JsonNode order =
+        orderOf(
+            dish("a", "Lamb tikka").put("heading", "Mains"),
+            dish("b", "Lamb tikka").put("heading", "Starters"));
+    assertThat(text(forKitchen(tickets, order, null)))
+        .contains("1 x Lamb tikka (Mains)", "1 x Lamb tikka (Starters)");
+    assertThat(text(forBag(tickets, order))).contains("1 x Lamb tikka (Starters): \u00a30.00");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "\u5bab\u4fdd\u9e21\u4e01,\u9ebb\u5a46\u8c46\u8150",
+    "\u0411\u043e\u0440\u0449,\u041f\u043b\u043e\u0432",
+    "B\u00fan b\u01a1,B\u00fan b\u1ecd",
+    "C\u00e1 kho,C\u00e1 kho",
+    "P\u0105czki,Paczki",
+    "Pie,PIE",
+    "Set \u4e00,Set \u4e8c"
+  })
+  void dishes_that_print_alike_have_their_numbers_on_the_menu(String one, String other) {
+    tickets.learnMenu(
+        Stream.of(dish("pie", "Soup"), dish("a", one), dish("b", other))
+            .map(dish -> JsonCodec.read(dish.toString(), Dish.class))
+            .toList());
+    assertThat(text(forKitchen(tickets, orderOf(dish("b", other)), null)))
+        .contains("1 x [dish 3] " + CodePage.printable(other));
+    assertThat(text(forKitchen(tickets, orderOf(dish("a", one), dish("pie", "Soup")), null)))
+        .contains("1 x [dish 2] " + CodePage.printable(one), "1 x Soup");
+    assertThat(tickets.numbered(read(orderOf(dish("a", one), dish("pie", "Soup")))))
+        .containsExactly("[dish 2] " + one);
+  }
+
+  @Test
+  void dishes_and_choices_that_came_after_the_menu_was_read_are_told_apart_too() {
+    ObjectNode small = dish("c", "Rice");
+    small.putArray("choices").add("\u5c0f");
+    ObjectNode large = dish("c", "Rice");
+    large.putArray("choices").add("\u5927");
+    assertThat(
+            text(
+                forKitchen(
+                    tickets,
+                    orderOf(dish("a", "\u7092\u996d"), dish("b", "\u7092\u9762"), small, large),
+                    null)))
+        .contains(
+            "1 x [dish 1] ??",
+            "1 x [dish 2] ??",
+            "1 x Rice ([choice 1] ?)",
+            "1 x Rice ([choice 2] ?)");
+  }
+
+  @Test
+  void a_ticket_says_when_the_printer_lacks_letters_of_a_note() {
+    assertThat(
+            String.join(
+                " ",
+                text(
+                    forKitchen(
+                        tickets, order("Ada", "\u4e0d\u8981\u82b1\u751f", line(1, "Pie")), null))))
+        .contains("could not be printed. Read KD 471 on the screen.");
+    assertThat(
+            String.join(
+                " ", text(forKitchen(tickets, order("Micha\u0142", "Hot?", line(1, "Pie")), null))))
+        .doesNotContain("lacks");
+  }
+
+  @Test
+  void a_cancelled_order_never_prints_like_one_to_cook() {
+    JsonNode order = order("Ada", "", line(2, "Pie"));
+    for (byte[] ticket :
+        List.of(
+            forKitchen(tickets, cancelled(order), order),
+            forKitchen(tickets, cancelled(order), null),
+            forBag(tickets, cancelled(order)))) {
+      assertThat(text(ticket))
+          .startsWith("CANCELLED", "KD 471")
+          .contains("Cancelled by the customer: Too late", "Stop: Pie (Hot)")
+          .noneMatch(line -> line.contains("2 x"));
+    }
+  }
+
+  private static JsonNode cancelled(JsonNode order) {
+    ObjectNode cancelled = order.<ObjectNode>deepCopy().put("status", "CANCELLED");
+    cancelled
+        .putArray("events")
+        .addObject()
+        .put("status", "CANCELLED")
+        .put("by", "customer")
+        .put("reason", "Too late");
+    return cancelled;
+  }
+
+  /** Serves as a line of an order, and as a dish of a menu. */
+  private static ObjectNode dish(String id, String name) {
+    return Json.read("{\"quantity\":1}", ObjectNode.class)
+        .put("id", id)
+        .put("itemId", id)
+        .put("name", name);
+  }
+
+  private static JsonNode orderOf(JsonNode... lines) {
+    ObjectNode order = (ObjectNode) order("Ada", "", "");
+    order.putArray("lines").addAll(List.of(lines));
+    return order;
+  }
+
+  private static byte[] forKitchen(TicketRenderer ticket, JsonNode order, JsonNode before) {
+    return ticket.forKitchen(read(order), before == null ? null : read(before));
+  }
+
+  private static byte[] forBag(TicketRenderer ticket, JsonNode order) {
+    return ticket.forBag(read(order));
+  }
+
+  private static Order read(JsonNode order) {
+    return JsonCodec.read(order.toString(), Order.class);
+  }
+}

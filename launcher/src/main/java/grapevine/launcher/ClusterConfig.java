@@ -1,0 +1,357 @@
+package grapevine.launcher;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The contents of {@code cluster.conf}, and the process names, ports and options derived from it. Every release reads and writes this file, so its format must not change.
+ */
+final class ClusterConfig {
+  static final String HOST = "127.0.0.1";
+  static final int FRONT_ENDS_MAX = 9;
+  static final int REPLICAS_MAX = 99;
+
+  /** The playground's stand-in for Stripe: its process, its part, and its folder in the data. */
+  static final String STAND_IN = "standin";
+
+  static final String STAND_IN_KEY = STAND_IN + "/key";
+  static final String STAND_IN_SECRET = STAND_IN + "/webhook-secret";
+  private static final int STAND_IN_PORT_OFFSET = 99;
+  private static final int REPLICA_PORT_OFFSET = 100;
+  static final int PORT_MAX = 65_535 - REPLICA_PORT_OFFSET - REPLICAS_MAX;
+
+  /**
+   * "replicas" counts the founders, which get each other's names at the start. "added" and
+   * "retired" list the numbers of the replica managers that came and went later. "frontends" is the
+   * highest number of a front end, and "frontend_gaps" lists the unused numbers below it.
+   */
+  private static final String DEFAULTS =
+      """
+      format=1
+      port=8080
+      frontends=1
+      replicas=3
+      fan_out=2
+      live=0
+      demo=1
+      chaos=0
+      added=
+      retired=
+      frontend_gaps=
+      tls_certificate=
+      tls_key=
+      trusted_proxy=
+      stripe_key_file=
+      stripe_webhook_secret_file=
+      stripe_url=
+      stripe_stand_in=
+      mail_server=
+      mail_user=
+      mail_password_file=
+      """;
+
+  /** Settings that begin with one of these are written only if they are set. */
+  private static final String STRIPE = "stripe_";
+
+  private static final String MAIL = "mail_";
+
+  private final Map<String, String> values = new LinkedHashMap<>();
+
+  /** What the text does not say, or not in the right form, has its default. */
+  ClusterConfig(String text) {
+    DEFAULTS.lines().map(line -> line.split("=", 2)).forEach(pair -> values.put(pair[0], pair[1]));
+    for (String line : text.lines().toList()) {
+      String[] pair = line.split("=", 2);
+      if (pair.length == 2 && values.containsKey(pair[0]) && pair[1].matches(formOf(pair[0]))) {
+        values.put(pair[0], pair[1]);
+      }
+    }
+  }
+
+  /** These settings, changed by a command line. */
+  ClusterConfig with(Map<String, String> given) {
+    ClusterConfig next = new ClusterConfig(text());
+    given.forEach((name, value) -> next.values.put(name, value.equals("none") ? "" : value));
+    // The number of processes that the cluster has today means the same processes.
+    if (given.containsKey("frontends")) {
+      int count = next.number("frontends");
+      next.setFrontEnds(count == frontEnds().size() ? frontEnds() : names("fe", upTo(count)));
+    }
+    if (next.number("replicas") == replicas().size()) {
+      next.values.put("replicas", values.get("replicas"));
+    }
+    if (!next.hasTls()) {
+      // Otherwise a later certificate would get the key of another.
+      next.values.put("tls_key", "");
+    } else if (next.values.get("tls_key").isEmpty()) {
+      throw LauncherOptions.wrong("--tls-certificate needs --tls-key");
+    }
+    if (!next.hasStripeKey() && given.containsKey("stripe_key_file")) {
+      // Otherwise a later key would go to the address of another.
+      next.values.put("stripe_url", "");
+      next.values.put("stripe_webhook_secret_file", "");
+    }
+    if (!next.hasStripeKey() && !next.values.get("stripe_url").isEmpty()) {
+      throw LauncherOptions.wrong("--stripe-url needs --stripe-key-file");
+    }
+    next.checkMail(given, values.get("mail_server"));
+    return next;
+  }
+
+  private void checkMail(Map<String, String> given, String serverBefore) {
+    if (!values.get("mail_server").equals(serverBefore)) {
+      // Otherwise one server would get the password for another.
+      Stream.of("mail_user", "mail_password_file")
+          .filter(name -> !given.containsKey(name))
+          .forEach(name -> values.put(name, ""));
+    }
+    boolean hasUser = !values.get("mail_user").isEmpty();
+    if (hasUser == values.get("mail_password_file").isEmpty()) {
+      throw LauncherOptions.wrong("--mail-user and --mail-password-file must be given together");
+    }
+    if (hasUser && values.get("mail_server").isEmpty()) {
+      throw LauncherOptions.wrong("--mail-user and --mail-password-file need --mail-server");
+    }
+  }
+
+  /**
+   * A playground gets its stand-in, or loses it, only while nothing runs. So all processes agree on
+   * it.
+   */
+  void chooseStandIn(boolean isRunning) {
+    if (!isRunning) {
+      values.put("stripe_stand_in", isPlayground() ? "1" : "");
+    }
+    if (!hasStripeKey() && values.get("stripe_webhook_secret_file").isEmpty()) {
+      return;
+    }
+    if (isPlayground()) {
+      throw LauncherOptions.wrong(
+          "anyone can break a playground cluster, so it uses a stand-in for payments and does not accept Stripe secrets: give --no-chaos, or --stripe-key-file none");
+    }
+    if (hasStandIn()) {
+      throw LauncherOptions.wrong(
+          "the running cluster uses a stand-in for payments: stop it before you give it Stripe secrets");
+    }
+  }
+
+  boolean hasStandIn() {
+    return values.get("stripe_stand_in").equals("1");
+  }
+
+  String text() {
+    StringBuilder text = new StringBuilder("# Written by launch.sh.\n");
+    values.forEach(
+        (name, value) -> {
+          if (!value.isEmpty() || !(name.startsWith(STRIPE) || name.startsWith(MAIL))) {
+            text.append(name + "=" + value + "\n");
+          }
+        });
+    return text.toString();
+  }
+
+  int number(String name) {
+    return Integer.parseInt(values.get(name));
+  }
+
+  List<Integer> numbers(String name) {
+    return Stream.of(values.get(name).split(" "))
+        .filter(n -> !n.isEmpty())
+        .map(Integer::valueOf)
+        .toList();
+  }
+
+  void setNumbers(String name, Stream<Integer> numbers) {
+    values.put(name, numbers.map(String::valueOf).collect(Collectors.joining(" ")));
+  }
+
+  void addNumber(String name, int number) {
+    setNumbers(name, Stream.concat(numbers(name).stream(), Stream.of(number)));
+  }
+
+  /** What cannot change while the cluster runs. */
+  String shape() {
+    return "%s %s %s %s"
+        .formatted(number("port"), frontEnds().size(), number("replicas"), number("fan_out"));
+  }
+
+  boolean isPlayground() {
+    return number("chaos") == 2;
+  }
+
+  List<String> replicas() {
+    Stream<Integer> ever = Stream.concat(upTo(number("replicas")), numbers("added").stream());
+    return names("rm", ever.filter(n -> !numbers("retired").contains(n)));
+  }
+
+  /** A number is never used twice, not even after its replica manager was removed. */
+  int nextReplicaNumber() {
+    return numbers("added").stream().reduce(number("replicas"), Math::max) + 1;
+  }
+
+  List<String> frontEnds() {
+    return names(
+        "fe", upTo(number("frontends")).filter(n -> !numbers("frontend_gaps").contains(n)));
+  }
+
+  /** The first release ignores the gaps, and starts a front end for each. */
+  void setFrontEnds(List<String> names) {
+    int highest = names.stream().map(ClusterConfig::numberOf).reduce(1, Math::max);
+    values.put("frontends", "" + highest);
+    setNumbers("frontend_gaps", upTo(highest).filter(n -> !names.contains("fe" + n)));
+  }
+
+  List<String> processes() {
+    return Stream.concat(replicas().stream(), frontEnds().stream()).toList();
+  }
+
+  /** The cluster's processes, and its stand-in if it has one. */
+  List<String> processesAndStandIn() {
+    return Stream.concat(processes().stream(), Stream.of(STAND_IN).filter(name -> hasStandIn()))
+        .toList();
+  }
+
+  static boolean isReplica(String name) {
+    return name.startsWith("rm");
+  }
+
+  /** The command of {@code ./grapevine} that runs this process, and the module of its jar. */
+  static String partOf(String name) {
+    return name.equals(STAND_IN) ? STAND_IN : isReplica(name) ? "replica" : "frontend";
+  }
+
+  static int numberOf(String name) {
+    return Integer.parseInt(name.substring(2));
+  }
+
+  static List<String> without(String name, List<String> names) {
+    return names.stream().filter(other -> !other.equals(name)).toList();
+  }
+
+  int port(String name) {
+    if (name.equals(STAND_IN)) {
+      return number("port") + STAND_IN_PORT_OFFSET;
+    }
+    return number("port") + (isReplica(name) ? REPLICA_PORT_OFFSET : 0) + numberOf(name) - 1;
+  }
+
+  String url(String name) {
+    return "http://" + address(name);
+  }
+
+  /**
+   * For browsers. Programs on this machine can use plain HTTP, and need not trust a certificate.
+   */
+  String publicUrl(String name) {
+    return hasTls() ? "https://" + address(name) : url(name);
+  }
+
+  String frontEndUrls() {
+    return list(frontEnds(), this::url);
+  }
+
+  /** The arguments of {@code ./grapevine} that start this process. */
+  List<String> arguments(String name, Path data) {
+    if (name.equals(STAND_IN)) {
+      return standInArguments(data);
+    }
+    List<String> words =
+        new ArrayList<>(List.of(partOf(name), "--name", name, "--listen", address(name)));
+    BiConsumer<String, String> option =
+        (flag, value) -> words.addAll(value.isEmpty() ? List.of() : List.of(flag, value));
+    option.accept("--cluster-key", data.resolve("cluster.key").toString());
+    option.accept("--fan-out", values.get("fan_out"));
+    if (isReplica(name)) {
+      List<String> others = without(name, replicas());
+      option.accept("--data", data.resolve(name).toString());
+      if (isFounder(name)) {
+        option.accept("--peers", addresses(others.stream().filter(this::isFounder).toList()));
+      } else {
+        option.accept("--join", list(others, this::url));
+      }
+      option.accept("--providers", number("live") == 1 ? "auto" : "offline");
+      option.accept("--catalogue", number("demo") == 0 ? "none" : "");
+      words.addAll(number("chaos") == 0 ? List.of() : List.of("--chaos"));
+      option.accept("--stripe-key-file", stripe("key_file", data.resolve(STAND_IN_KEY)));
+      option.accept("--stripe-url", stripe("url", url(STAND_IN)));
+      option.accept("--mail-server", values.get("mail_server"));
+      option.accept("--mail-user", values.get("mail_user"));
+      option.accept("--mail-password-file", values.get("mail_password_file"));
+    } else {
+      option.accept("--replicas", addresses(replicas()));
+      option.accept("--url", publicUrl(name));
+      option.accept("--tls-certificate", values.get("tls_certificate"));
+      option.accept("--tls-key", values.get("tls_key"));
+      option.accept("--trusted-proxy", values.get("trusted_proxy"));
+      words.addAll(isPlayground() ? List.of("--playground") : List.of());
+      option.accept(
+          "--stripe-webhook-secret-file",
+          stripe("webhook_secret_file", data.resolve(STAND_IN_SECRET)));
+    }
+    return words;
+  }
+
+  private List<String> standInArguments(Path data) {
+    return List.of(
+        STAND_IN,
+        "--port=" + port(STAND_IN),
+        "--key-file=" + data.resolve(STAND_IN_KEY),
+        "--webhook-secret-file=" + data.resolve(STAND_IN_SECRET),
+        "--webhook=" + list(frontEnds(), name -> url(name) + "/v1/stripe/events"),
+        "--ledger=" + data.resolve(STAND_IN + "/ledger.jsonl"));
+  }
+
+  private String stripe(String name, Object ofStandIn) {
+    return hasStandIn() ? ofStandIn.toString() : values.get(STRIPE + name);
+  }
+
+  private boolean hasStripeKey() {
+    return !values.get("stripe_key_file").isEmpty();
+  }
+
+  private boolean hasTls() {
+    return !values.get("tls_certificate").isEmpty();
+  }
+
+  private boolean isFounder(String name) {
+    return numberOf(name) <= number("replicas");
+  }
+
+  private String address(String name) {
+    return HOST + ":" + port(name);
+  }
+
+  private String addresses(List<String> names) {
+    return list(names, name -> name + "=" + address(name));
+  }
+
+  private static String list(List<String> names, UnaryOperator<String> entry) {
+    return names.stream().map(entry).collect(Collectors.joining(","));
+  }
+
+  private static Stream<Integer> upTo(int last) {
+    return IntStream.rangeClosed(1, last).boxed();
+  }
+
+  private static List<String> names(String prefix, Stream<Integer> numbers) {
+    return numbers.map(n -> prefix + n).toList();
+  }
+
+  private static String formOf(String name) {
+    return switch (name) {
+      case "tls_certificate", "tls_key", "trusted_proxy" -> ".*";
+      case "stripe_key_file", "stripe_webhook_secret_file", "stripe_url" -> ".*";
+      case "mail_server", "mail_user", "mail_password_file" -> ".*";
+      case "added", "retired", "frontend_gaps" -> "( *[0-9]{1,2}\\b)* *";
+      default -> "[0-9]{1,5}";
+    };
+  }
+}

@@ -1,0 +1,70 @@
+package grapevine.launcher;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sends HTTP requests to processes on this machine. It avoids the JDK's {@code HttpClient}, which takes longer to load than a request takes.
+ */
+final class LocalHttp {
+  static final int PATIENT_MILLIS = 10_000;
+  private static final int QUICK_MILLIS = 2_000;
+  private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+  private LocalHttp() {}
+
+  static boolean isListening(int port) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(
+          new InetSocketAddress(InetAddress.getAllByName(ClusterConfig.HOST)[0], port), QUICK_MILLIS);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  /** The body of a successful answer. */
+  static Optional<String> get(String url) {
+    return get(url, QUICK_MILLIS, Map.of());
+  }
+
+  static Optional<String> get(String url, int millis, Map<String, String> headers) {
+    return send(url, null, millis, headers);
+  }
+
+  static Optional<String> post(String url, String json, Map<String, String> headers) {
+    return send(url, json, PATIENT_MILLIS, headers);
+  }
+
+  private static Optional<String> send(
+      String url, String json, int millis, Map<String, String> headers) {
+    try {
+      URLConnection connection = URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+      connection.setConnectTimeout(millis);
+      connection.setReadTimeout(millis);
+      connection.setRequestProperty("Accept", "*/*");
+      // An idle connection would delay the stop of a process.
+      connection.setRequestProperty("Connection", "close");
+      headers.forEach(connection::setRequestProperty);
+      if (json != null) {
+        connection.setRequestProperty("Content-Type", "application/json");
+        connection.setDoOutput(true);
+        connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+      }
+      try (InputStream body = connection.getInputStream()) {
+        return Optional.of(new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8));
+      }
+    } catch (IOException refused) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package grapevine.launcher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Starts the cluster's processes that are not running. Without {@code --detach}, it stays in the foreground until the user quits.
+ */
+final class StartCommand {
+  /** Long enough to see that the others go on without a killed process. */
+  private static final int PLAYGROUND_SECONDS = 10;
+
+  private static final String OWN_FILES =
+      "rm[1-9][0-9]?|run|logs|archives|standin|cluster\\.key|cluster\\.(key|conf)\\.new";
+
+  private final LocalCluster cluster;
+  private final LauncherOptions options;
+  private final Path data;
+
+  StartCommand(LocalCluster cluster, LauncherOptions options) {
+    this.cluster = cluster;
+    this.options = options;
+    data = cluster.data;
+  }
+
+  /** Returns the exit code. */
+  int run() throws IOException {
+    refuseForeignDirectory();
+    String before = cluster.settings.text();
+    chooseSettings();
+    ClusterConfig settings = cluster.settings;
+    boolean hasNewOptions = !settings.text().equals(before);
+    List<String> missing =
+        settings.processesAndStandIn().stream()
+            .filter(name -> !cluster.processes.isRunning(name))
+            .toList();
+    if (missing.isEmpty() && hasNewOptions) {
+      throw new LauncherException(
+          "the cluster in %s is already running with different options, so nothing was changed; stop it first, then repeat this command: %s"
+              .formatted(data, cluster.command("--stop")));
+    }
+    if (hasNewOptions && missing.size() < settings.processesAndStandIn().size()) {
+      System.err.println(
+          "Running processes keep their old options until they are restarted; to stop all: "
+              + cluster.command("--stop"));
+    }
+    if (missing.isEmpty()) {
+      throw new LauncherException(
+          "the cluster in %s is already running at %s; to stop it: %s"
+              .formatted(data, settings.frontEndUrls(), cluster.command("--stop")));
+    }
+    // A process that starts again gets the same program as those that still run.
+    Path root = cluster.installation.root();
+    if (!cluster.installation.isPackage() && cluster.runningFrom(root).isEmpty()) {
+      String[] more = settings.hasStandIn() ? new String[] {ClusterConfig.STAND_IN} : new String[0];
+      cluster.installation.build(root.resolve("scripts/build.sh"), more);
+    }
+    prepareData();
+    cluster.lock();
+    for (String name : missing) {
+      cluster.refuseBusyPort(name);
+    }
+    Signals.defer();
+    System.err.println("Starting " + String.join(" ", missing) + " ...");
+    for (String name : missing) {
+      cluster.start(name);
+    }
+    boolean isForeground = options.mode.equals("foreground");
+    ReadinessWaiter readiness = new ReadinessWaiter(cluster, settings.processesAndStandIn(), false);
+    if (!readiness.await()) {
+      throw readiness.giveUp(isForeground);
+    }
+    announce();
+    new SetUpLink(cluster).announce();
+    cluster.startArchiver();
+    // Another launcher may now restart, add or replace processes, while this one stays.
+    cluster.unlock();
+    if (isForeground) {
+      return serveThisTerminal();
+    }
+    System.out.println("  order   " + TerminalClients.commandToType(cluster, 1));
+    System.out.println("  stop    " + cluster.command("--stop"));
+    return 0;
+  }
+
+  private void refuseForeignDirectory() {
+    if (Files.exists(data) && !Files.isDirectory(data)) {
+      throw new LauncherException(data + " is not a directory");
+    }
+    if (!cluster.exists() && !files().isEmpty()) {
+      throw new LauncherException(
+          data + " is neither empty nor a Grapevine data directory; choose another with --data");
+    }
+  }
+
+  private void chooseSettings() throws IOException {
+    boolean isRunning = !cluster.processes.running(cluster.processes.known()).isEmpty();
+    String stopFirst = "; stop it first: " + cluster.command("--stop");
+    if (options.isFresh && isRunning) {
+      throw new LauncherException("the cluster in " + data + " is running" + stopFirst);
+    }
+    ClusterConfig stored = options.isFresh ? new ClusterConfig("") : cluster.settings;
+    ClusterConfig wanted = stored.with(options.settings);
+    wanted.chooseStandIn(isRunning);
+    if (options.isFresh && cluster.exists()) {
+      List<Path> own =
+          files().stream().filter(file -> file.matches(OWN_FILES)).map(data::resolve).toList();
+      // The settings go last: without them, a second try would refuse the directory.
+      Shell.require(Shell.command("rm", "-rf", own, data.resolve("cluster.conf")));
+    }
+    if (isRunning && !wanted.shape().equals(stored.shape())) {
+      throw new LauncherException(
+          "the cluster in %s is running with different settings (port, front ends, replica managers, fan-out: %s)%s"
+              .formatted(data, stored.shape(), stopFirst));
+    }
+    if (wanted.number("replicas") != stored.number("replicas")
+        && Files.exists(data.resolve("rm1/replica.db"))) {
+      throw new LauncherException(
+          "the cluster in %s was created with %s replica managers; use --add-replica or --retire to change that, or --fresh to delete it and start again"
+              .formatted(data, stored.number("replicas")));
+    }
+    if (wanted.number("port") != stored.number("port") && !stored.numbers("added").isEmpty()) {
+      throw new LauncherException(
+          "replica managers have joined the cluster in %s on ports based on %2$s, so it cannot move: use --port %2$s"
+              .formatted(data, stored.number("port")));
+    }
+    cluster.settings = wanted;
+  }
+
+  private List<String> files() {
+    String[] files = data.toFile().list();
+    return files == null ? List.of() : List.of(files);
+  }
+
+  private void prepareData() {
+    try {
+      Files.createDirectories(data.resolve("run"));
+      Files.createDirectories(data.resolve("logs"));
+      if (cluster.settings.hasStandIn()) {
+        Files.createDirectories(data.resolve(ClusterConfig.STAND_IN));
+      }
+    } catch (IOException e) {
+      throw new LauncherException("cannot write to " + data + "; choose another directory with --data");
+    }
+    cluster.saveSettings();
+    writeOnce(cluster.key(), newKey());
+    if (cluster.settings.hasStandIn()) {
+      writeOnce(data.resolve(ClusterConfig.STAND_IN_KEY), newSecret("sk_test_"));
+      writeOnce(data.resolve(ClusterConfig.STAND_IN_SECRET), newSecret("whsec_"));
+    }
+  }
+
+  private static void writeOnce(Path file, String text) {
+    if (file.toFile().length() == 0) {
+      LocalCluster.writeWhole(file, text);
+    }
+  }
+
+  /** The word in front rules plain text out between the processes of a new cluster. */
+  static String newKey() {
+    return newSecret("encrypted-");
+  }
+
+  private static String newSecret(String prefix) {
+    byte[] secret = new byte[32];
+    new SecureRandom().nextBytes(secret);
+    return prefix + HexFormat.of().formatHex(secret) + "\n";
+  }
+
+  private void announce() {
+    ClusterConfig settings = cluster.settings;
+    String first = settings.frontEnds().get(0);
+    int replicas = settings.replicas().size();
+    System.out.printf(
+        """
+        Grapevine is ready: listening at %s, replica managers: %s, data and logs in %s
+          browse  %s/ to order; /kitchen for restaurants, /courier for couriers, /cluster to watch the cluster
+          try     curl '%s/v1/restaurants?postcode=DH1%%203LE'
+          status  %s
+        """,
+        settings.frontEndUrls(),
+        replicas,
+        data,
+        settings.publicUrl(first),
+        settings.url(first),
+        cluster.command("--status"));
+    if (settings.hasStandIn()) {
+      System.out.println(
+          "  pay     online payments go to a stand-in for Stripe at "
+              + settings.url(ClusterConfig.STAND_IN)
+              + "; no money moves");
+    }
+    // Users should know what one or two cannot guarantee before they rely on it.
+    if (replicas == 1) {
+      System.out.println(
+          "  note    with one replica manager, all orders are lost if its disk is lost; add another: "
+              + cluster.command("--add-replica"));
+    } else if (replicas == 2) {
+      System.out.println(
+          "  note    with two replica managers, if one is down, orders are still taken, but selling limited portions, claiming deliveries and registering names have to wait");
+    }
+  }
+
+  private int serveThisTerminal() throws IOException {
+    int clients =
+        Objects.requireNonNullElse(options.clients, cluster.settings.isPlayground() ? 0 : 1);
+    try {
+      // A client handles Ctrl-C itself.
+      return clients > 0 ? new TerminalClients(cluster, clients).run() : watchUntilSignal();
+    } finally {
+      System.err.println("Stopping " + String.join(" ", cluster.started) + " ...");
+      cluster.stop(cluster.started);
+    }
+  }
+
+  private int watchUntilSignal() throws IOException {
+    System.out.println("  stop    Ctrl-C");
+    Map<String, Stopwatch> stopped = new TreeMap<>();
+    while (!Signals.hasArrived()) {
+      for (String name : List.copyOf(cluster.started)) {
+        if (cluster.processes.isRunning(name)) {
+          stopped.remove(name);
+        } else if (stopped.putIfAbsent(name, new Stopwatch()) == null
+            && !cluster.settings.isPlayground()) {
+          System.err.printf(
+              "%s has stopped (log: %s); to restart it: %s%n",
+              name, cluster.processes.log(name), cluster.command("--detach"));
+        } else if (cluster.settings.isPlayground()
+            && stopped.get(name).seconds() >= PLAYGROUND_SECONDS) {
+          stopped.remove(name);
+          startAgain(name);
+        }
+      }
+      Signals.pause();
+    }
+    return 0;
+  }
+
+  /** Another launcher may be replacing the process, or may have removed it for good. */
+  private void startAgain(String name) throws IOException {
+    if (cluster.tryLock()) {
+      cluster.readSettings();
+      if (cluster.settings.processesAndStandIn().contains(name)
+          && !cluster.processes.isRunning(name)) {
+        System.err.println(name + " has stopped and is being restarted");
+        cluster.start(name);
+      }
+      cluster.unlock();
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package grapevine.menus;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The role of a column in a menu file, such as name or price.
+ */
+public enum ColumnRole {
+  NAME,
+  PRICE,
+  HEADING,
+  DESCRIPTION,
+  SIZE,
+  DIET,
+  ALLERGENS,
+  /** Whether the dish is on the menu. */
+  AVAILABLE,
+  CURRENCY,
+  OPTIONS,
+  /** It ties rows together, or says which of them are dishes. */
+  STRUCTURE;
+
+  /** The uses for which an owner can choose the column. */
+  static final List<ColumnRole> CHOOSABLE =
+      List.of(NAME, PRICE, HEADING, DESCRIPTION, SIZE, DIET, ALLERGENS, AVAILABLE);
+
+  @JsonValue
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,211 @@
+package grapevine.menus;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Guesses the roles of a menu table's columns from their contents, when the column names do not identify them.
+ */
+final class ColumnRoleGuesser {
+  /** Words above the columns of other lists that a restaurant keeps. */
+  private static final Set<String> OTHER_LISTS =
+      Set.of(
+          "date",
+          "day",
+          "month",
+          "cash",
+          "card",
+          "covers",
+          "takings",
+          "total",
+          "net",
+          "gross",
+          "tips",
+          "employee",
+          "staff",
+          "hours",
+          "shift",
+          "wages",
+          "supplier",
+          "invoice",
+          "customer",
+          "phone",
+          "email",
+          "address",
+          "quantity",
+          "qty");
+
+  /** Such as "A12" and "PIE-001". */
+  private static final Pattern CODE =
+      Pattern.compile("[A-Za-z]{1,4}[-_]?[0-9]+[A-Za-z]?|https?://.*");
+
+  private static final int LONG_NAME = 30;
+
+  /** Enough rows to tell. */
+  private static final int SAMPLE_ROWS = 500;
+
+  /** Rows with one filled cell are headings and notes, which tell nothing about columns. */
+  private final List<TableRow> rows;
+
+  ColumnRoleGuesser(List<TableRow> rows) {
+    this.rows = rows.stream().filter(row -> filled(row) > 1).limit(SAMPLE_ROWS).toList();
+  }
+
+  /**
+   * For the columns that no name explains. Takes nothing if it has no prices, or is another kind of
+   * list.
+   */
+  void takeAll(Columns columns) {
+    if (rows.isEmpty()
+        || (isOtherList(rows.get(0)) && columns.lack(ColumnRole.NAME) && columns.lack(ColumnRole.PRICE))) {
+      return;
+    }
+    if (columns.lack(ColumnRole.PRICE)) {
+      columns.guess(price(column -> !columns.isTaken(column)), ColumnRole.PRICE);
+    }
+    if (columns.lack(ColumnRole.PRICE)) {
+      return;
+    }
+    List<Integer> texts = new ArrayList<>();
+    for (int column = 0; column < width(); column++) {
+      if (columns.isTaken(column) || 2 * count(column, ColumnRoleGuesser::hasLetter) <= rows.size() / 2) {
+        continue;
+      }
+      int filled = count(column, cell -> true);
+      // A name that we do not know may turn a list round, as "Free from" does.
+      boolean mayBeClaims =
+          (!texts.isEmpty() || !columns.lack(ColumnRole.NAME)) && columns.name(column).written() == null;
+      if (mayBeClaims
+          && count(column, cell -> !Diets.read(cell, Diets.LETTERS).diets().isEmpty()) == filled) {
+        columns.guess(column, ColumnRole.DIET);
+      } else if (mayBeClaims && count(column, cell -> Allergens.read(cell) != null) == filled) {
+        columns.guess(column, ColumnRole.ALLERGENS);
+      } else if (holdsNames(column)) {
+        texts.add(column);
+      }
+    }
+    if (columns.lack(ColumnRole.HEADING) && texts.size() > (columns.lack(ColumnRole.NAME) ? 1 : 0)) {
+      columns.guess(section(texts), ColumnRole.HEADING);
+    }
+    // A name stands before its description, unless their lengths say otherwise.
+    texts.sort(
+        Comparator.comparing(
+            column -> holdsSentences(column) || 2 * count(column, cell -> true) <= rows.size()));
+    for (ColumnRole use : List.of(ColumnRole.NAME, ColumnRole.DESCRIPTION)) {
+      texts.stream()
+          .filter(column -> !columns.isTaken(column) && columns.lack(use))
+          .findFirst()
+          .ifPresent(column -> columns.guess(column, use));
+    }
+  }
+
+  boolean holdsMoney(int column) {
+    return count(column, cell -> ParsedPrice.read(cell).isMoney()) > 0;
+  }
+
+  /** Whether most of its cells are as long as descriptions are. */
+  private boolean holdsSentences(int column) {
+    return 2 * count(column, cell -> cell.length() > LONG_NAME) > count(column, cell -> true);
+  }
+
+  /** Whether most of its cells are words, and no numbers or codes. */
+  boolean holdsNames(int column) {
+    return 2 * count(column, cell -> hasLetter(cell) && !CODE.matcher(cell.strip()).matches())
+        > count(column, cell -> true);
+  }
+
+  /** Dishes differ from each other more than their headings do, and each has a name. Or -1. */
+  int names(IntPredicate isAllowed) {
+    int best = -1;
+    long most = 0;
+    for (int column = 0; column < width(); column++) {
+      int here = column;
+      long different =
+          rows.stream().map(row -> row.text(here)).filter(Objects::nonNull).distinct().count()
+              * (holdsSentences(column) ? 2 : 3);
+      if (different > most
+          && isAllowed.test(column)
+          && holdsNames(column)
+          && 2 * count(column, cell -> true) > rows.size()) {
+        best = column;
+        most = different;
+      }
+    }
+    return best;
+  }
+
+  /** Headings come again in each row of their group, or stand in its first row only. */
+  private int section(List<Integer> texts) {
+    for (int column : texts) {
+      List<String> cells =
+          rows.stream().map(row -> row.text(column)).filter(Objects::nonNull).toList();
+      int filled = cells.size();
+      Set<String> different = new HashSet<>(cells);
+      boolean comesAgain = 3 * different.size() <= 2 * filled;
+      boolean isInFirstRows = column == texts.get(0) && 5 * filled <= 3 * rows.size();
+      if (comesAgain || isInFirstRows) {
+        return column;
+      }
+    }
+    return -1;
+  }
+
+  /** Amounts that look like money win over whole numbers, which may count calories. */
+  int price(IntPredicate isAllowed) {
+    int best = -1;
+    int bestScore = 0;
+    for (int column = 0; column < width(); column++) {
+      int amounts = count(column, cell -> ParsedPrice.read(cell).isNumber());
+      int money = count(column, cell -> ParsedPrice.read(cell).isMoney());
+      int pounds = count(column, cell -> ParsedPrice.read(cell).kind() == ParsedPrice.Kind.POUNDS);
+      int score = amounts + 1_000 * (money + pounds);
+      if (isAllowed.test(column)
+          && amounts > 0
+          && 2 * amounts >= count(column, cell -> true)
+          && score >= bestScore) {
+        best = column;
+        bestScore = score;
+      }
+    }
+    return best;
+  }
+
+  static boolean isOtherList(TableRow first) {
+    for (int column = 0; column < first.cells().size(); column++) {
+      String cell = first.text(column);
+      if (cell != null && OTHER_LISTS.contains(cell.toLowerCase(Locale.ROOT))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int width() {
+    return TableRow.width(rows);
+  }
+
+  private int count(int column, Predicate<String> isCounted) {
+    int count = 0;
+    for (TableRow row : rows) {
+      String cell = row.cell(column);
+      count += !cell.isBlank() && isCounted.test(cell) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private static int filled(TableRow row) {
+    return (int) row.cells().stream().filter(cell -> !cell.isBlank()).count();
+  }
+
+  private static boolean hasLetter(String cell) {
+    return cell.chars().anyMatch(Character::isLetter) && !ParsedPrice.read(cell).isNumber();
+  }
+}

@@ -1,0 +1,222 @@
+package grapevine.menus;
+
+import grapevine.menus.PriceColumnName.PriceColumn;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Recognises the column names that people use in hand-made menu tables, such as "Dish" or "Category". The names are listed without spaces, as {@link ColumnName} normalises them.
+ */
+record ColumnSynonyms(Columns columns) {
+  private static final List<String> DISH =
+      names(
+          "dish dishname nameofdish dishtitle dishes itemname itemtitle nameofitem menuitem menuitemname fooditem foodname item items productname producttitle product products mealname meal food drinkname drink");
+  private static final List<String> NAME =
+      names("name title displayname menu gericht plat nom nombre nome nazwa");
+  private static final List<String> SECTION =
+      names(
+          "section menusection heading category categories menucategory categoryname sectionname itemcategory productcategory dishcategory foodcategory categorytitle menuheading course group groupname menugroup itemgroup productgroup department kategorie catégorie categoria categoría kategoria");
+  private static final List<String> DESCRIPTION =
+      names(
+          "description dishdescription itemdescription productdescription menudescription shortdescription longdescription desc details blurb beschreibung descripción descrizione opis");
+  private static final List<String> SIZE =
+      names("size portion portionsize variant variation sizename variantname");
+  private static final List<String> STATES =
+      names(
+          "available isavailable onmenu onthemenu active isactive published visible enabled forsale availableforsale instock status state availability visibility live");
+
+  // These may mean something else, so the owner is told that they are guesses.
+  private static final List<String> MAYBE_SECTION =
+      names("type itemtype dishtype producttype subsection subcategory");
+  private static final List<String> MAYBE_DESCRIPTION = names("ingredients notes");
+  private static final List<String> MAYBE_PRICE =
+      names("sellat sellsat sellsfor wecharge howmuch cost amount charge eatin");
+
+  private static List<String> names(String spaced) {
+    return List.of(spaced.split(" ", -1));
+  }
+
+  /**
+   * How many of a row's cells are names that we know; 0 if it cannot be the row of column names.
+   */
+  int knownNames(TableRow row) {
+    List<PriceColumn> prices = prices();
+    boolean hasName = hasName();
+    boolean saysPrice = prices.stream().anyMatch(PriceColumn::saysPrice);
+    boolean hasOtherPrice =
+        !prices.isEmpty() || (first(MAYBE_PRICE) >= 0 && !ColumnRoleGuesser.isOtherList(row));
+    boolean isList =
+        hasName
+            ? isForDishes() || hasOtherPrice
+            : (saysPrice || (hasOtherPrice && isForDishes()))
+                && (isForDishes() || !ColumnRoleGuesser.isOtherList(row));
+    if (!isList || row.filled().size() < 2 || hasAmount(row, prices)) {
+      return 0;
+    }
+    return prices.size()
+        + (hasName ? 2 : 0)
+        + (int)
+            Stream.of(SECTION, DESCRIPTION, SIZE, MAYBE_PRICE)
+                .filter(names -> first(names) >= 0)
+                .count();
+  }
+
+  /**
+   * Whether a row that {@link #knownNames} rejects holds column names all the same. One known word
+   * is too few, unless it is for the price: the row may be a dish that is sold by the "Portion" at
+   * "market price".
+   */
+  boolean areOddNames(TableRow row) {
+    long known =
+        Stream.of(DISH, NAME, SECTION, DESCRIPTION, SIZE).filter(names -> first(names) >= 0).count()
+            + columns.names().stream().filter(DietAndAllergenReader::isNameOfList).count();
+    return knownNames(row) == 0
+        && row.number() != null
+        && row.filled().size() > 1
+        && (known > 1 || first(MAYBE_PRICE) >= 0)
+        && !ColumnRoleGuesser.isOtherList(row)
+        && !hasAmount(row, List.of());
+  }
+
+  boolean hasName() {
+    return first(DISH) >= 0 || first(NAME) >= 0;
+  }
+
+  /** Whether the names leave no doubt that the rows are dishes. */
+  boolean isForDishes() {
+    return Stream.of(DISH, SECTION, DESCRIPTION, MAYBE_SECTION, MAYBE_DESCRIPTION)
+            .anyMatch(names -> first(names) >= 0)
+        || columns.names().stream().anyMatch(name -> DietAndAllergenReader.isNameOfList(name) || name.is("tags"));
+  }
+
+  private static boolean hasAmount(TableRow row, List<PriceColumn> prices) {
+    Set<Integer> ofPrices = prices.stream().map(PriceColumn::column).collect(Collectors.toSet());
+    for (int column : row.filled()) {
+      ParsedPrice amount = ParsedPrice.read(row.cell(column));
+      if (ofPrices.contains(column)
+          ? amount.saysPounds()
+              || (amount.currency() != null && PriceNumberParser.hasPence(row.cell(column)))
+          : amount.isNumber()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Takes the columns that the owner has left to us, as far as their names tell. */
+  void take(ColumnRoleGuesser cells) {
+    takePrices(cells);
+    takeName(cells);
+    columns.take(first(SECTION), ColumnRole.HEADING);
+    columns.take(first(SIZE), ColumnRole.SIZE);
+    columns.take(first(DESCRIPTION), ColumnRole.DESCRIPTION);
+    guessIfLacking(MAYBE_SECTION, ColumnRole.HEADING);
+    guessIfLacking(MAYBE_DESCRIPTION, ColumnRole.DESCRIPTION);
+    for (int column = 0; column < columns.names().size(); column++) {
+      ColumnName name = columns.name(column);
+      if (STATES.stream().anyMatch(name::is) || AvailabilityParser.isNameOfOff(name)) {
+        columns.take(column, ColumnRole.AVAILABLE);
+      }
+    }
+  }
+
+  private void takeName(ColumnRoleGuesser cells) {
+    List<String> both = Stream.concat(DISH.stream(), NAME.stream()).toList();
+    int name = first(both, column -> !columns.isTaken(column));
+    // "Item" may count the rows, beside a column "Name".
+    int withNames = first(both, column -> !columns.isTaken(column) && cells.holdsNames(column));
+
+    int rival =
+        first(
+            both,
+            column ->
+                column != withNames
+                    && cells.holdsNames(column)
+                    && !columns.name(column).isForeign());
+    if (rival >= 0 || withNames < 0) {
+      columns.guess(withNames, ColumnRole.NAME);
+    } else {
+      columns.take(withNames, ColumnRole.NAME);
+    }
+    if (columns.lack(ColumnRole.NAME)) {
+      // Only in a list without other texts does the description stand for the name.
+      int unknown = cells.names(column -> !columns.isTaken(column) && !isKnown(column));
+      int description = first(DESCRIPTION);
+      columns.guess(
+          unknown >= 0
+              ? unknown
+              : name >= 0 ? name : description >= 0 ? description : first(MAYBE_DESCRIPTION),
+          ColumnRole.NAME);
+    }
+  }
+
+  private boolean isKnown(int column) {
+    ColumnName name = columns.name(column);
+    return name.key()
+            .matches("sub(sec|cat|head|group).*|.*(sku|code|url|image|photo|picture|slug)|id")
+        || Currencies.isNameOfField(name.bare())
+        || Stream.of(SECTION, DESCRIPTION, SIZE, STATES, MAYBE_SECTION, MAYBE_DESCRIPTION)
+            .flatMap(List::stream)
+            .anyMatch(name::is);
+  }
+
+  /**
+   * "Price" alone, or a price for each size. Of two prices without a size, the first is a guess. So
+   * is "Half" beside "Price", which may count or mark something.
+   */
+  private void takePrices(ColumnRoleGuesser cells) {
+    List<PriceColumn> all =
+        prices().stream().filter(price -> !columns.isTaken(price.column())).toList();
+    List<PriceColumn> inPounds =
+        all.stream().filter(price -> columns.name(price.column()).currency() == null).toList();
+    List<PriceColumn> prices = inPounds.isEmpty() ? all : inPounds;
+    List<PriceColumn> plain = prices.stream().filter(price -> price.size() == null).toList();
+    for (PriceColumn price : prices) {
+      boolean isInDoubt =
+          price.size() == null ? plain.size() > 1 : !price.saysPrice() && !plain.isEmpty();
+      if (!isInDoubt) {
+        columns.take(price.column(), ColumnRole.PRICE);
+      } else if (price.size() == null
+          ? price.equals(plain.get(0))
+          : cells.holdsMoney(price.column())) {
+        columns.guess(price.column(), ColumnRole.PRICE);
+      }
+    }
+    guessIfLacking(MAYBE_PRICE, ColumnRole.PRICE);
+  }
+
+  private List<PriceColumn> prices() {
+    return IntStream.range(0, columns.names().size())
+        .mapToObj(column -> PriceColumnName.read(column, columns.name(column)))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private void guessIfLacking(List<String> names, ColumnRole use) {
+    if (columns.lack(use)) {
+      columns.guess(first(names), use);
+    }
+  }
+
+  private int first(List<String> names) {
+    return first(names, column -> !columns.isTaken(column));
+  }
+
+  /** English before other languages, then in the order of the names; or -1. */
+  private int first(List<String> names, IntPredicate isAllowed) {
+    int foreign = -1;
+    for (String name : names) {
+      int column = columns.first(one -> columns.name(one).is(name) && isAllowed.test(one));
+      if (column >= 0 && !columns.name(column).isForeign()) {
+        return column;
+      }
+      foreign = foreign < 0 ? column : foreign;
+    }
+    return foreign;
+  }
+}

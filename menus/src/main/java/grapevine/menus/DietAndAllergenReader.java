@@ -1,0 +1,294 @@
+package grapevine.menus;
+
+import grapevine.menus.ImportReport.Kind;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads diets and allergens from a menu table, either from lists in a cell or from one tick column for each. Customers may rely on the result, so a doubtful value counts as undeclared, and the import preview reports it.
+ */
+final class DietAndAllergenReader {
+  private static final Pattern DIET_LIST =
+      Pattern.compile(
+          "(special)?(diets?|dietary)(info|information|requirements?|preferences?|labels?|tags?|types?|codes?|notes?|needs?|suitability|restrictions?|options?|flags?)?(en)?|suitablefor(diets?)?|suitability");
+  private static final Pattern ALLERGEN_LIST =
+      Pattern.compile(
+          "contains|(contains)?(allerg[eé]ns?|allergy|allergies)(info|information|list|advice|notes?|warnings?|present|contained|details)?(en)?\\d*");
+  private static final Pattern TURNED_ROUND =
+      Pattern.compile("free|maycontain|traces?|without|request|exclu|unsuitable|notsuit");
+
+  /** Words beside a diet or an allergen in a column's name that change nothing. */
+  private static final Set<String> FILLERS =
+      Set.of(
+          "is",
+          "suitable",
+          "for",
+          "contains",
+          "has",
+          "diet",
+          "dietary",
+          "allergen",
+          "allergens",
+          "y",
+          "n",
+          "yes",
+          "no",
+          "x",
+          "optional");
+
+  private static final Pattern KEY_TO_LETTERS =
+      Pattern.compile(
+          "\\b(v|vg|ve)\\b\\)? ?(?:[=:–-]|is|means)? ?(?:suitable for )?(vegan|vegetarian)|(vegan|vegetarian) ?[(=] ?(v|vg|ve)\\b");
+
+  /** Fewer columns that are named like allergens may be anything, such as kinds of fish. */
+  private static final int FEWEST_ALLERGEN_COLUMNS = 3;
+
+  private final Columns columns;
+  private final ImportCollector findings;
+  private final Map<String, String> letters = new HashMap<>(Diets.LETTERS);
+
+  /** The diet or allergen of each column that is named after one. */
+  private final Map<Integer, String> dietMarks = new TreeMap<>();
+
+  private final Map<Integer, String> allergenMarks = new TreeMap<>();
+  private final int mayContain;
+
+  /** Beside ticks under the diets, an x is a cross. */
+  private final boolean hasTicks;
+
+  /** Beside ticks under the allergens, an x may mean either. */
+  private final boolean hasAllergenTicks;
+
+  DietAndAllergenReader(Columns columns, List<TableRow> above, List<TableRow> rows, ImportCollector findings) {
+    this.columns = columns;
+    this.findings = findings;
+    above.forEach(row -> readKey(String.join(" ", row.cells())));
+    columns.names().stream()
+        .map(ColumnName::written)
+        .filter(Objects::nonNull)
+        .forEach(this::readKey);
+    rows.stream()
+        .filter(row -> row.filled().size() == 1)
+        .forEach(row -> readKey(String.join(" ", row.cells())));
+    for (int column = 0; column < columns.names().size(); column++) {
+      findMark(column);
+    }
+    mayContain =
+        columns.first(column -> columns.name(column).key().matches(".*(maycontain|traces).*"));
+    hasAllergenTicks =
+        rows.stream()
+            .anyMatch(
+                row ->
+                    allergenMarks.keySet().stream()
+                        .map(row::cell)
+                        .anyMatch(cell -> cell.contains("✓") || cell.contains("✔")));
+    hasTicks =
+        rows.stream()
+            .anyMatch(
+                row ->
+                    dietMarks.keySet().stream()
+                        .map(row::cell)
+                        .anyMatch(cell -> AvailabilityParser.isYes(cell) && !isX(cell)));
+  }
+
+  /** Some menus have V for vegan, and say so. */
+  private void readKey(String note) {
+    Matcher key = KEY_TO_LETTERS.matcher(note.toLowerCase(Locale.ROOT));
+    while (key.find()) {
+      boolean isLetterFirst = key.group(1) != null;
+      letters.put(key.group(isLetterFirst ? 1 : 4), key.group(isLetterFirst ? 2 : 3));
+    }
+  }
+
+  private void findMark(int column) {
+    List<String> words =
+        columns.name(column).words().stream().filter(word -> !FILLERS.contains(word)).toList();
+    String name = String.join(" ", words);
+    List<String> diets = Diets.read(name.replaceFirst("^(is|suitablefor)", ""), letters).diets();
+    if (diets.size() == 1
+        && words.stream()
+            .allMatch(word -> words.size() == 1 || Diets.named(word, letters) != null)) {
+      dietMarks.put(column, diets.get(0));
+    } else if (Allergens.named(name.replaceFirst("^contains", "")) != null) {
+      allergenMarks.put(column, Allergens.named(name.replaceFirst("^contains", "")));
+    }
+  }
+
+  static boolean isNameOfList(ColumnName name) {
+    return isList(name, DIET_LIST) || isList(name, ALLERGEN_LIST);
+  }
+
+  /** "Allergens (free from)" and "Contains alcohol" list something else. */
+  private static boolean isList(ColumnName name, Pattern kind) {
+    return kind.matcher(name.bare()).matches() && !TURNED_ROUND.matcher(name.key()).find();
+  }
+
+  /** Takes the columns whose names say that they hold diets or allergens. */
+  void takeColumns() {
+    boolean hasEnglish =
+        columns.names().stream().anyMatch(name -> isNameOfList(name) && !name.isForeign());
+    for (int column = 0; column < columns.names().size(); column++) {
+      ColumnName name = columns.name(column);
+      if (name.isForeign() && hasEnglish) {
+        continue;
+      }
+      if (name.key().matches("diet(ary)?(options?|restrictions?|(and)?allerg.*)|vvg|vve")
+          || (dietMarks.containsKey(column) && letters.containsKey(name.key()))) {
+        columns.guess(column, ColumnRole.DIET);
+      } else if (isList(name, DIET_LIST) || isTags(column) || dietMarks.containsKey(column)) {
+        columns.take(column, ColumnRole.DIET);
+      } else if (isList(name, ALLERGEN_LIST)
+          || (allergenMarks.containsKey(column)
+              && allergenMarks.size() >= FEWEST_ALLERGEN_COLUMNS)) {
+        columns.take(column, ColumnRole.ALLERGENS);
+      }
+    }
+  }
+
+  private boolean isTags(int column) {
+    return columns.name(column).is("tags");
+  }
+
+  /** For the first row of a dish. */
+  void first(ImportedDishBuilder dish, TableRow row) {
+    dish.diet = diet(row);
+    dish.allergens = allergens(dish, row);
+  }
+
+  /** For the row of another size. The dish keeps only what is stated of all its sizes. */
+  void next(ImportedDishBuilder dish, TableRow row) {
+    List<String> diet = diet(row);
+    List<String> allergens = allergens(dish, row);
+    if (!Set.copyOf(diet).equals(Set.copyOf(dish.diet))) {
+      findings.unused(
+          Kind.VALUE, dish.name + ": a diet that is not stated for all sizes", row.number());
+    }
+    if ((allergens == null) != (dish.allergens == null)) {
+      findings.unused(
+          Kind.VALUE, dish.name + ": allergens that are not stated for all sizes", row.number());
+    }
+    dish.diet = dish.diet.stream().filter(diet::contains).toList();
+    dish.allergens =
+        allergens == null || dish.allergens == null
+            ? null
+            : Stream.concat(dish.allergens.stream(), allergens.stream()).distinct().toList();
+  }
+
+  /**
+   * For forms that describe the whole product in its first row, and leave these cells empty below.
+   */
+  void nextIfFilled(ImportedDishBuilder dish, TableRow row) {
+    if (Stream.of(ColumnRole.DIET, ColumnRole.ALLERGENS)
+        .flatMap(use -> columns.all(use).stream())
+        .anyMatch(column -> row.text(column) != null)) {
+      next(dish, row);
+    }
+  }
+
+  private List<String> diet(TableRow row) {
+    Set<String> diet = new LinkedHashSet<>();
+    Set<String> denied = new HashSet<>();
+    for (int column : columns.all(ColumnRole.DIET)) {
+      String cell = row.cell(column);
+      if (cell.isBlank()) {
+        continue;
+      }
+      String marked = dietMarks.get(column);
+      Diets.Stated stated = Diets.read(cell, isTags(column) ? Map.of() : letters);
+      if (marked == null) {
+        diet.addAll(stated.diets());
+        unread(row, column, String.join(", ", stated.unread()));
+      } else if (AvailabilityParser.isNo(cell) || (hasTicks && isX(cell))) {
+        denied.add(marked);
+      } else if (AvailabilityParser.isYes(cell) || stated.diets().contains(marked)) {
+        diet.add(marked);
+      } else {
+        unread(row, column, cell);
+      }
+    }
+    diet.removeAll(denied);
+    return List.copyOf(diet);
+  }
+
+  private static boolean isX(String cell) {
+    return cell.strip().equalsIgnoreCase("x");
+  }
+
+  /**
+   * Only a list can say that there are none: empty columns of marks may not have been filled in
+   * yet.
+   */
+  private List<String> allergens(ImportedDishBuilder dish, TableRow row) {
+    Set<String> allergens = new LinkedHashSet<>();
+    boolean saysNone = false;
+    for (int column : columns.all(ColumnRole.ALLERGENS)) {
+      String marked = allergenMarks.get(column);
+      String cell = marked == null ? wholeList(row, column) : row.cell(column);
+      if (row.text(column) == null || (marked != null && AvailabilityParser.isNo(cell))) {
+        continue;
+      }
+      List<String> stated =
+          marked == null
+              ? Allergens.read(cell)
+              : AvailabilityParser.isYes(cell) && !(hasAllergenTicks && isX(cell))
+                  ? List.of(marked)
+                  : null;
+      if (stated == null) {
+        unreadAllergens(dish, row, column, cell);
+        return null;
+      }
+      allergens.addAll(stated);
+      // In a column without a name, "none" may be said of the sauce.
+      saysNone |=
+          stated.isEmpty()
+              && (columns.name(column).written() != null || columns.isChosen(ColumnRole.ALLERGENS));
+    }
+    String traces = row.text(mayContain);
+    boolean isFree =
+        saysNone
+            && (traces == null || AvailabilityParser.isNo(traces) || traces.equalsIgnoreCase("none"));
+    return allergens.isEmpty() && !isFree ? null : List.copyOf(allergens);
+  }
+
+  /**
+   * Commas without quotes carry the rest of a list past the last column, and half a list is a false
+   * one.
+   */
+  private String wholeList(TableRow row, int column) {
+    boolean goesOn = column == columns.names().size() - 1 && row.text(column + 1) != null;
+    return goesOn
+        ? String.join(",", row.cells().subList(column, row.cells().size()))
+        : row.cell(column);
+  }
+
+  private void unreadAllergens(ImportedDishBuilder dish, TableRow row, int column, String cell) {
+    String text = MenuTextCleaner.plain(MenuTextCleaner.shown(cell));
+    if (text != null && !text.matches("[-–]")) {
+      String name = dish.name == null ? row.text(columns.of(ColumnRole.NAME)) : dish.name;
+      findings.unreadAllergens(
+          (name == null ? "" : name + ", ") + columns.label(column),
+          text,
+          allergenMarks.containsKey(column)
+              ? "it is not a clear yes or no"
+              : Allergens.whyUnread(cell),
+          row.number());
+    }
+  }
+
+  private void unread(TableRow row, int column, String cell) {
+    String text = MenuTextCleaner.plain(MenuTextCleaner.shown(cell));
+    if (text != null && !text.matches("(?i)none|[-–]")) {
+      findings.unused(Kind.VALUE, columns.label(column) + ": " + text, row.number());
+    }
+  }
+}

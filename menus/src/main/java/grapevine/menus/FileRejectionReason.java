@@ -1,0 +1,27 @@
+package grapevine.menus;
+
+/**
+ * The reason why a whole menu file was rejected.
+ */
+public enum FileRejectionReason {
+  /** Whole numbers only, and nothing says pounds or pence. {@link PriceUnit} answers the question. */
+  PRICES_AMBIGUOUS,
+  /** Dishes, but no prices. */
+  NO_PRICE_COLUMN,
+  /** Nothing that could be a dish, or a form that we do not know. */
+  NOT_A_MENU,
+  /**
+   * The text is neither Unicode nor Western European, so its letters are unknown. Saved as UTF-8,
+   * it can be read.
+   */
+  ENCODING_UNKNOWN,
+  /** More bytes, rows, text or choices than any menu has, packed or unpacked. */
+  TOO_LARGE,
+  TOO_MANY_DISHES,
+  /** No dish has a price in pounds, and some have one in another currency. */
+  OTHER_CURRENCY,
+  /** The owner chose a sheet that the file does not have. */
+  NO_SUCH_SHEET,
+  /** The owner chose a column that the file does not have, or one column for two uses. */
+  NO_SUCH_COLUMN
+}

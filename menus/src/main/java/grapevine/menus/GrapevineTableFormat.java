@@ -1,0 +1,272 @@
+package grapevine.menus;
+
+import grapevine.menus.SkippedRow.Reason;
+import grapevine.menus.ImportReport.Kind;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The table format that {@link MenuExport} writes, which owners edit and import again. A dish has one row for each choice; after the dish's first row, only the option columns are filled.
+ */
+final class GrapevineTableFormat {
+  static final List<String> COLUMNS =
+      List.of(
+          "Dish id",
+          "Section",
+          "Dish",
+          "Description",
+          "Price (£)",
+          "On menu",
+          "Diet",
+          "Allergens",
+          "Option id",
+          "Option",
+          "Choose at least",
+          "Choose at most",
+          "Choice",
+          "Adds (£)",
+          "Choice on menu",
+          "Choice diet",
+          "Choice allergens");
+
+  private static final List<ColumnRole> DISH_USES =
+      List.of(
+          ColumnRole.STRUCTURE,
+          ColumnRole.HEADING,
+          ColumnRole.NAME,
+          ColumnRole.DESCRIPTION,
+          ColumnRole.PRICE,
+          ColumnRole.AVAILABLE,
+          ColumnRole.DIET,
+          ColumnRole.ALLERGENS);
+  private static final int DISH_CELLS = DISH_USES.size();
+  private static final int OPTION_CELLS = 4;
+  private static final String NONE = "none";
+
+  private final MenuTable table;
+  private final ImportCollector findings;
+
+  /** The dish that is being read, and its first row; null before the first and below a bad one. */
+  private TableRow dishRow;
+
+  private List<ImportedOption> options = new ArrayList<>();
+  private TableRow optionRow;
+  private List<ImportedChoice> choices = new ArrayList<>();
+
+  private GrapevineTableFormat(MenuTable table) {
+    this.table = table;
+    this.findings = table.findings;
+  }
+
+  static List<List<String>> rows(List<ImportedDish> dishes) {
+    List<List<String>> rows = new ArrayList<>();
+    for (ImportedDish dish : dishes) {
+      int first = rows.size();
+      for (ImportedOption option : dish.options()) {
+        addOption(rows, option);
+      }
+      if (rows.size() == first) {
+        rows.add(emptyRow());
+      }
+      fill(
+          rows.get(first),
+          0,
+          dish.id(),
+          dish.section(),
+          dish.name(),
+          dish.description(),
+          pounds(dish.pricePence()),
+          yesOrNo(dish.onMenu()),
+          joined(dish.diet()),
+          joined(dish.allergens()));
+    }
+    return rows;
+  }
+
+  private static void addOption(List<List<String>> rows, ImportedOption option) {
+    int first = rows.size();
+    for (ImportedChoice choice : option.choices()) {
+      List<String> row = emptyRow();
+      fill(
+          row,
+          DISH_CELLS + OPTION_CELLS,
+          choice.name(),
+          pounds(choice.pricePence()),
+          choice.onMenu() == null ? null : yesOrNo(choice.onMenu()),
+          joined(choice.diet()),
+          joined(choice.allergens()));
+      rows.add(row);
+    }
+    if (rows.size() == first) {
+      rows.add(emptyRow());
+    }
+    fill(
+        rows.get(first),
+        DISH_CELLS,
+        option.id(),
+        option.name(),
+        Integer.toString(option.min()),
+        Integer.toString(option.max()));
+  }
+
+  private static List<String> emptyRow() {
+    String[] cells = new String[COLUMNS.size()];
+    Arrays.fill(cells, "");
+    return Arrays.asList(cells);
+  }
+
+  private static void fill(List<String> row, int start, String... cells) {
+    for (int i = 0; i < cells.length; i++) {
+      row.set(start + i, cells[i] == null ? "" : cells[i]);
+    }
+  }
+
+  private static String pounds(int pence) {
+    return BigDecimal.valueOf(pence, 2).toPlainString();
+  }
+
+  private static String yesOrNo(boolean value) {
+    return value ? "yes" : "no";
+  }
+
+  /** Null is an empty cell, so an empty list needs a word. */
+  private static String joined(List<String> words) {
+    return words == null ? null : words.isEmpty() ? NONE : String.join(", ", words);
+  }
+
+  static boolean wrote(Columns columns) {
+    return columns.have("dish", "price (£)", "option", "choice", "adds (£)");
+  }
+
+  static void read(MenuTable table) {
+    GrapevineTableFormat reader = new GrapevineTableFormat(table);
+    for (TableRow row : table.rows) {
+      if (!(reader.cell(row, "Dish") + reader.cell(row, "Price (£)") + reader.cell(row, "Dish id"))
+          .isBlank()) {
+        reader.endDish();
+        reader.dishRow = row;
+      } else if (reader.dishRow != null) {
+        reader.passOverDishCells(row);
+      }
+      if (reader.dishRow == null) {
+        table.findings.left(row.number(), reader.text(row, "Choice"), Reason.NAME_MISSING);
+      } else {
+        reader.option(row);
+      }
+    }
+    reader.endDish();
+  }
+
+  private void passOverDishCells(TableRow row) {
+    for (String column : COLUMNS.subList(0, DISH_CELLS)) {
+      String cell = cell(row, column);
+      if (!cell.isBlank() && !cell.equals(cell(dishRow, column))) {
+        findings.unused(Kind.VALUE, column + ": " + cell, row.number());
+      }
+    }
+  }
+
+  private void option(TableRow row) {
+    if (!(cell(row, "Option") + cell(row, "Choose at least") + cell(row, "Option id")).isBlank()) {
+      endOption();
+      optionRow = row;
+    }
+    String name = text(row, "Choice");
+    if (name == null) {
+      return;
+    }
+    // An empty cell adds nothing.
+    Integer pence =
+        cell(row, "Adds (£)").isBlank()
+            ? Integer.valueOf(0)
+            : table.priceIn(row, table.columns.place("Adds (£)")).pence(PriceUnit.POUNDS);
+    if (pence == null || optionRow == null) {
+      findings.left(row.number(), name, pence == null ? Reason.PRICE_UNCLEAR : Reason.NAME_MISSING);
+      return;
+    }
+    String onMenu = cell(row, "Choice on menu");
+    choices.add(
+        new ImportedChoice(
+            name,
+            pence,
+            onMenu.isBlank() ? null : !AvailabilityParser.isOff(onMenu),
+            diet(row, "Choice diet"),
+            allergens(row, "Choice allergens")));
+    ImportLimits.atMost(ImportLimits.CHOICES_AN_OPTION, choices.size());
+  }
+
+  private void endOption() {
+    if (optionRow != null) {
+      String name = text(optionRow, "Option");
+      options.add(
+          new ImportedOption(
+              text(optionRow, "Option id"),
+              name == null ? "" : name,
+              number(cell(optionRow, "Choose at least"), 0),
+              number(cell(optionRow, "Choose at most"), choices.size()),
+              List.copyOf(choices)));
+      ImportLimits.atMost(ImportLimits.OPTIONS_A_DISH, options.size());
+    }
+    optionRow = null;
+    choices = new ArrayList<>();
+  }
+
+  private void endDish() {
+    endOption();
+    if (dishRow != null) {
+      String name = text(dishRow, "Dish");
+      ParsedPrice price = table.price(dishRow, "Price (£)");
+      Integer pence = price.pence(PriceUnit.POUNDS);
+      if (name == null) {
+        findings.left(dishRow.number(), null, Reason.NAME_MISSING);
+      } else if (pence == null) {
+        findings.left(dishRow.number(), name, price);
+      } else {
+        List<String> diet = diet(dishRow, "Diet");
+        findings.dish(
+            dishRow.number(),
+            new ImportedDish(
+                text(dishRow, "Dish id"),
+                text(dishRow, "Section"),
+                name,
+                text(dishRow, "Description"),
+                pence,
+                !AvailabilityParser.isOff(cell(dishRow, "On menu")) && !table.isOff(dishRow),
+                diet == null ? List.of() : diet,
+                allergens(dishRow, "Allergens"),
+                List.copyOf(options)));
+      }
+    }
+    dishRow = null;
+    options = new ArrayList<>();
+  }
+
+  private String cell(TableRow row, String column) {
+    int place = COLUMNS.indexOf(column);
+    return table.cell(row, place < DISH_CELLS ? DISH_USES.get(place) : ColumnRole.OPTIONS, column);
+  }
+
+  /** As written: our own texts need no cleaning, and come back unchanged. */
+  private String text(TableRow row, String column) {
+    String text = cell(row, column);
+    return text.isEmpty() ? null : text;
+  }
+
+  private List<String> diet(TableRow row, String column) {
+    String cell = cell(row, column);
+    return cell.isBlank() ? null : Diets.read(cell, findings, column, row.number());
+  }
+
+  private List<String> allergens(TableRow row, String column) {
+    return Allergens.read(cell(row, column), findings, column, row.number());
+  }
+
+  private static int number(String cell, int otherwise) {
+    BigDecimal number = PriceNumberParser.read(cell.strip());
+    return number == null || number.compareTo(new BigDecimal(ImportLimits.CHOICES)) > 0
+        ? otherwise
+        : number.intValue();
+  }
+}

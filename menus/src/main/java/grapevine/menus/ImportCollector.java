@@ -1,0 +1,118 @@
+package grapevine.menus;
+
+import grapevine.menus.SkippedRow.Reason;
+import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.ImportReport.Unused;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Collects the dishes that a reader finds in a menu file and the parts that it skips. It enforces the size limits and sorts the results into file order.
+ */
+final class ImportCollector {
+  private record DishAtRow(int row, ImportedDish dish) {}
+
+  private final List<DishAtRow> dishes = new ArrayList<>();
+  private final List<SkippedRow> left = new ArrayList<>();
+  private final Set<Unused> unused = new LinkedHashSet<>();
+  private int choices;
+  private String form;
+  private String sheet;
+  private List<String> sheets = List.of();
+  private List<ImportReport.Column> columns = List.of();
+
+  void form(String name) {
+    form = name;
+  }
+
+  void sheet(int read, List<String> all) {
+    sheet = all.get(read);
+    sheets = all;
+    all.stream()
+        .filter(other -> !other.equals(sheet))
+        .forEach(other -> unused(Kind.SHEET, other, null));
+  }
+
+  void columns(List<ImportReport.Column> all) {
+    columns = all;
+  }
+
+  /** JSON and web pages have no rows; their dishes come in order. */
+  void dish(Integer row, ImportedDish dish) {
+    for (ImportedOption option : dish.options()) {
+      choices += option.choices().size();
+    }
+    ImportLimits.atMost(ImportLimits.CHOICES, choices);
+    if (dishes.size() == ImportLimits.DISHES) {
+      throw new FileRejectedException(FileRejectionReason.TOO_MANY_DISHES);
+    }
+    dishes.add(new DishAtRow(row == null ? 0 : row, dish));
+  }
+
+  void left(Integer row, String name, Reason reason) {
+    left(new SkippedRow(row, name, reason, null));
+  }
+
+  /** For a price that gives no pence. */
+  void left(Integer row, String name, ParsedPrice price) {
+    left(new SkippedRow(row, name, price.reason(), price.currency()));
+  }
+
+  private void left(SkippedRow one) {
+    ImportLimits.atMost(ImportLimits.ROWS, left.size());
+    left.add(one);
+  }
+
+  void unused(Kind kind, String name, Integer row) {
+    ImportLimits.atMost(ImportLimits.CELLS, unused.size());
+    unused.add(new Unused(kind, name == null ? "no name" : MenuTextCleaner.shown(name), row));
+  }
+
+  /** Only the file's own words are cut short, so that the reason and the advice stay whole. */
+  void unreadAllergens(String where, String cell, String why, Integer row) {
+    ImportLimits.atMost(ImportLimits.CELLS, unused.size());
+    String text =
+        "%s: \"%s\" was not imported as allergen information, because %s. Correct the file, or edit the dish after the import. Other warnings belong in its description."
+            .formatted(MenuTextCleaner.shown(where), MenuTextCleaner.shown(cell), why);
+    unused.add(new Unused(Kind.VALUE, text, row));
+  }
+
+  void unused(TableRow row) {
+    unused(
+        Kind.ROW, String.join(", ", row.filled().stream().map(row::text).toList()), row.number());
+  }
+
+  boolean isEmpty() {
+    return dishes.isEmpty() && left.isEmpty();
+  }
+
+  MenuImport inOrder() {
+    if (dishes.isEmpty() && left.stream().anyMatch(one -> one.currency() != null)) {
+      return refused(FileRejectionReason.OTHER_CURRENCY);
+    }
+    dishes.sort(Comparator.comparingInt(DishAtRow::row));
+    left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));
+    List<Unused> named =
+        unused.stream()
+            .sorted(
+                Comparator.comparing(Unused::kind)
+                    .thenComparingInt(one -> one.row() == null ? 0 : one.row()))
+            .limit(ImportLimits.UNUSED)
+            .toList();
+    return new MenuImport(
+        dishes.stream().map(DishAtRow::dish).toList(),
+        List.copyOf(left),
+        null,
+        new ImportReport(form, sheet, sheets, columns, named, unused.size() - named.size()));
+  }
+
+  /** With the columns and sheets, if there are any: another choice of them may help. */
+  MenuImport refused(FileRejectionReason reason) {
+    boolean hasChoice = columns.size() > 1 || sheets.size() > 1;
+    return MenuImport.refused(reason)
+        .with(hasChoice ? new ImportReport(form, sheet, sheets, columns, List.of(), 0) : null);
+  }
+}

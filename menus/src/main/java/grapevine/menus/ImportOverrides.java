@@ -1,0 +1,56 @@
+package grapevine.menus;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The sheet and columns that the owner has chosen for a menu import, which override automatic detection.
+ * @param sheet the sheet's name or number; null for the first sheet with a menu
+ * @param columns the columns for each role, by number, name or letter; an empty list means that no column has the role
+ */
+public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> columns) {
+  public static final ImportOverrides NONE = new ImportOverrides(null, Map.of());
+
+  /**
+   * @param columns each like "name=Entry" or "diet=none"
+   * @throws IllegalArgumentException if one is written otherwise; the message is for the owner
+   */
+  public static ImportOverrides of(String sheet, List<String> columns) {
+    if (columns.size() > ImportLimits.COLUMNS_A_USE) {
+      throw new IllegalArgumentException(
+          "At most " + ImportLimits.COLUMNS_A_USE + " columns can be chosen.");
+    }
+    Map<ColumnRole, List<String>> chosen = new EnumMap<>(ColumnRole.class);
+    for (String choice : columns) {
+      String[] parts = choice.split("=", 2);
+      ColumnRole use = use(parts[0].strip());
+      String column = parts.length == 2 ? parts[1].strip() : "";
+      if (use == null || column.isEmpty()) {
+        throw new IllegalArgumentException(
+            "Choose a column like name=B or diet=none. The word before = must be one of: "
+                + String.join(", ", ColumnRole.CHOOSABLE.stream().map(ColumnRole::word).toList())
+                + ".");
+      }
+      List<String> ofUse = chosen.computeIfAbsent(use, any -> new ArrayList<>());
+      if (!column.equalsIgnoreCase("none")) {
+        ofUse.add(column);
+      } else if (use == ColumnRole.NAME || use == ColumnRole.PRICE) {
+        throw new IllegalArgumentException("A menu needs a column for the " + use.word() + ".");
+      }
+      if (ofUse.size() > 1
+          && List.of(ColumnRole.NAME, ColumnRole.HEADING, ColumnRole.DESCRIPTION, ColumnRole.SIZE).contains(use)) {
+        throw new IllegalArgumentException("Choose one column for the " + use.word() + ".");
+      }
+    }
+    return new ImportOverrides(sheet, chosen);
+  }
+
+  private static ColumnRole use(String word) {
+    return ColumnRole.CHOOSABLE.stream()
+        .filter(use -> use.word().equalsIgnoreCase(word))
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,115 @@
+package grapevine.menus;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads a menu from a file in any supported format: exports from tills, online shops and marketplaces, web pages, spreadsheets and hand-made lists. The format is detected from the content, not from a file name.
+ */
+public final class MenuFileReader {
+  /** Longer files are refused. */
+  public static final int BYTES_MAX = ImportLimits.FILE_BYTES;
+
+  private static final Pattern JSON_START = Pattern.compile("[\\[\\s]*+\\{\\s*+\"");
+
+  private MenuFileReader() {}
+
+  /**
+   * Never throws for a bad file.
+   *
+   * @param prices the restaurant's answer to {@link FileRejectionReason#PRICES_AMBIGUOUS}; other files ignore
+   *     it
+   */
+  public static MenuImport read(byte[] file, PriceUnit prices) {
+    return read(file, prices, ImportOverrides.NONE);
+  }
+
+  /** The same, with the sheet and the columns that the owner chose. */
+  public static MenuImport read(byte[] file, PriceUnit prices, ImportOverrides corrections) {
+    try {
+      ImportLimits.atMost(ImportLimits.FILE_BYTES, file.length);
+      if (XlsxReader.isOne(file)) {
+        return XlsxReader.read(file, prices, corrections);
+      }
+      return corrections.sheet() == null
+          ? readText(CharsetDetector.decode(file), prices, corrections)
+          : MenuImport.refused(FileRejectionReason.NO_SUCH_SHEET);
+    } catch (FileRejectedException refused) {
+      return MenuImport.refused(refused.reason());
+    }
+  }
+
+  private static MenuImport readText(String table, PriceUnit prices, ImportOverrides corrections) {
+    String text = table.strip();
+    JsonFieldTracker parts = new JsonFieldTracker();
+    ImportCollector findings = new ImportCollector();
+    if (text.startsWith("<")) {
+      findings.form("schema.org");
+      SchemaOrgReader.readPage(text, parts, findings);
+      return findings.isEmpty()
+          ? MenuImport.refused(FileRejectionReason.NOT_A_MENU)
+          : finished(findings, parts, corrections);
+    }
+    JsonNode tree =
+        Stream.of("{", "[", "//", "/*").anyMatch(text::startsWith) ? parts.tree(text) : null;
+    if (tree == null && text.startsWith("{")) {
+      tree =
+          parts.tree(
+              text.lines()
+                  .filter(line -> !line.isBlank())
+                  .collect(Collectors.joining(",", "[", "]"))); // JSON Lines
+    }
+    if (tree == null) {
+      // The lines of broken JSON would pass for rows with commas.
+      return JSON_START.matcher(text).lookingAt()
+          ? MenuImport.refused(FileRejectionReason.NOT_A_MENU)
+          : new TableFormatDetector(DelimitedTextReader.rows(table), prices, corrections, findings).read();
+    }
+    if (readKnownJson(tree, parts, findings)) {
+      return finished(findings, parts, corrections);
+    }
+    parts.forget();
+    ImportCollector ofList = new ImportCollector();
+    List<TableRow> rows = GenericJsonReader.rows(tree, ofList);
+    parts.account(ofList);
+    return rows.isEmpty()
+        ? MenuImport.refused(FileRejectionReason.NOT_A_MENU)
+        : new TableFormatDetector(rows, prices, corrections, ofList).readBelowNames();
+  }
+
+  /** False if no form that we know finds anything in it. */
+  private static boolean readKnownJson(JsonNode tree, JsonFieldTracker parts, ImportCollector findings) {
+    boolean isOurs = GrapevineJsonReader.wrote(tree);
+    if (isOurs) {
+      findings.form("Grapevine");
+      GrapevineJsonReader.read(tree, findings);
+    } else if (GloriaFoodReader.wrote(tree)) {
+      parts.forget();
+      findings.form("GloriaFood");
+      GloriaFoodReader.read(tree, findings);
+    } else if (MarketplaceReader.wrote(tree)) {
+      findings.form("Uber Eats or Deliveroo");
+      MarketplaceReader.read(tree, findings);
+    } else {
+      findings.form("schema.org");
+      SchemaOrgReader.read(List.of(tree), findings);
+      return !findings.isEmpty();
+    }
+    // These forms have one currency for the whole menu.
+    if (!findings.isEmpty() && Currencies.inFields(tree) != null) {
+      throw new FileRejectedException(FileRejectionReason.OTHER_CURRENCY);
+    }
+    return isOurs || !findings.isEmpty();
+  }
+
+  /** These forms have no columns to choose from. */
+  private static MenuImport finished(ImportCollector findings, JsonFieldTracker parts, ImportOverrides corrections) {
+    parts.account(findings);
+    return corrections.columns().isEmpty()
+        ? findings.inOrder()
+        : MenuImport.refused(FileRejectionReason.NO_SUCH_COLUMN);
+  }
+}

@@ -1,0 +1,125 @@
+package grapevine.menus;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Finds a menu table's header row, and uses the column names to detect which program exported the table. An unrecognised table is treated as hand-made.
+ */
+record TableFormatDetector(List<TableRow> rows, PriceUnit prices, ImportOverrides corrections, ImportCollector findings) {
+  /** Some put a title, a date or instructions above the column names. */
+  private static final int ROWS_ABOVE = 30;
+
+  /**
+ * The table format that one program exports.
+ * @param lacks the column roles that this format does not support. If the owner chooses a column for one, the table is read as hand-made.
+ */
+  private record Format(
+      String name, Predicate<Columns> wrote, Consumer<MenuTable> reader, Set<ColumnRole> lacks) {}
+
+  private static final Format OWN =
+      new Format("Grapevine", GrapevineTableFormat::wrote, GrapevineTableFormat::read, Set.of(ColumnRole.SIZE));
+  private static final List<Format> FORMS =
+      List.of(
+          OWN,
+          new Format("Square", SquareReader::wrote, SquareReader::read, Set.of()),
+          new Format("Loyverse", LoyverseReader::wrote, LoyverseReader::read, Set.of()),
+          new Format("Shopify", ShopifyReader::wrote, ShopifyReader::read, Set.of()),
+          new Format("WooCommerce", WooCommerceReader::wrote, WooCommerceReader::read, Set.of()),
+          new Format("Clover", CloverReader::wrote, CloverReader::read, Set.of(ColumnRole.SIZE)),
+          new Format("CoopCycle", CoopCycleReader::wrote, CoopCycleReader::read, Set.of(ColumnRole.SIZE)));
+
+  MenuImport read() {
+    List<Columns> candidates = rows.stream().limit(ROWS_ABOVE).map(Columns::new).toList();
+    for (int i = 0; i < candidates.size(); i++) {
+      for (Format form : FORMS) {
+        if (form.wrote.test(candidates.get(i))
+            && form.lacks.stream()
+                .allMatch(use -> corrections.columns().getOrDefault(use, List.of()).isEmpty())) {
+          return read(i, form);
+        }
+      }
+    }
+    return read(rowOfNames(candidates), null);
+  }
+
+  /** For a table whose first row is known to hold the names. */
+  MenuImport readBelowNames() {
+    return read(0, null);
+  }
+
+  /**
+   * A title can look like names too, so of the rows above the first price the best is taken. Or -1.
+   */
+  private int rowOfNames(List<Columns> candidates) {
+    int best = -1;
+    int most = 0;
+    int odd = -1;
+    boolean isBelowPrice = false;
+    for (int i = 0; i < candidates.size(); i++) {
+      Columns columns = candidates.get(i);
+      ColumnSynonyms headings = new ColumnSynonyms(columns);
+      int known = isBelowPrice && !headings.hasName() ? 0 : headings.knownNames(rows.get(i));
+      if (!isBelowPrice) {
+        odd = odd < 0 && headings.areOddNames(rows.get(i)) ? i : odd;
+        known +=
+            (int)
+                corrections.columns().values().stream()
+                    .flatMap(List::stream)
+                    .filter(chosen -> chosen.length() > 2 && columns.named(chosen) >= 0)
+                    .count();
+      }
+      if (known > most) {
+        best = i;
+        most = known;
+      }
+      isBelowPrice |=
+          rows.get(i).cells().stream()
+              .map(ParsedPrice::read)
+              .anyMatch(
+                  best >= 0 && known == 0 && rows.get(i).filled().size() > 1
+                      ? ParsedPrice::isNumber
+                      : ParsedPrice::isMoney);
+      if (isBelowPrice && best >= 0) {
+        break;
+      }
+    }
+    return best < 0 ? odd : best;
+  }
+
+  /**
+   * @param names the place of the row of column names, or -1
+   * @param form null for a list made by hand
+   */
+  private MenuImport read(int names, Format form) {
+    ImportLimits.atMost(ImportLimits.TABLE_CELLS, (long) rows.size() * TableRow.width(rows));
+    TableRow namesRow = names < 0 ? null : rows.get(names);
+    Columns columns = new Columns(namesRow);
+    boolean areChosenThere = columns.choose(corrections, TableRow.width(rows));
+    MenuTable table =
+        new MenuTable(
+            columns,
+            rows.subList(0, Math.max(0, names)),
+            rows.subList(names + 1, rows.size()),
+            prices,
+            findings);
+    FileRejectionReason refusal;
+    if (!areChosenThere) {
+      refusal = FileRejectionReason.NO_SUCH_COLUMN;
+    } else if (form == null) {
+      refusal = HandMadeTableReader.read(table, namesRow, prices);
+    } else {
+      findings.form(form.name);
+      if (!form.equals(OWN)) {
+        table.claims.takeColumns();
+      }
+      form.reader.accept(table);
+      // Our own export of an empty menu has no dishes.
+      refusal = findings.isEmpty() && !form.equals(OWN) ? FileRejectionReason.NOT_A_MENU : null;
+    }
+    table.account();
+    return refusal == null ? findings.inOrder() : findings.refused(refusal);
+  }
+}

@@ -34,20 +34,18 @@ class AccountCommandsTest {
     assertThat(login.getTarget()).isEqualTo("/v1/sessions");
     assertThat(login.getBody().utf8()).isEqualTo("{\"name\":\"Ann\",\"password\":\"pass word\"}");
 
-    client.first.enqueue(
-        json(200, "{\"customerId\":\"g-1\",\"account\":" + ACCOUNT + ",\"restaurants\":[\"r\"]}")
-            .build());
+    client.respond("{\"customerId\":\"g-1\",\"account\":" + ACCOUNT + ",\"restaurants\":[\"r\"]}");
     assertThat(client.runFirst("whoami")).isZero();
     assertThat(client.out).contains("Ann, customer", "Owns r");
     assertThat(authorization()).isEqualTo("Bearer secret-text");
 
-    client.first.enqueue(json(200, "{\"loggedOut\":true}").build());
+    client.respond("{\"loggedOut\":true}");
     assertThat(client.runFirst("logout")).isZero();
     RecordedRequest logout = client.first.takeRequest();
     assertThat(logout.getMethod()).isEqualTo("DELETE");
     assertThat(logout.getHeaders().get("Authorization")).isEqualTo("Bearer secret-text");
 
-    client.first.enqueue(json(200, "{\"customerId\":\"g-1\",\"account\":null}").build());
+    client.respond("{\"customerId\":\"g-1\",\"account\":null}");
     assertThat(client.runFirst("whoami")).isZero();
     assertThat(client.out).contains("A guest: g-1");
     assertThat(authorization()).isNull();
@@ -61,7 +59,7 @@ class AccountCommandsTest {
     assertThat(client.errText).contains("no longer logged in", "grapevine login NAME");
     assertThat(authorization()).isNotNull();
     assertThat(client.first.getRequestCount()).isEqualTo(2);
-    client.first.enqueue(json(200, "{\"customerId\":\"g-1\",\"account\":null}").build());
+    client.respond("{\"customerId\":\"g-1\",\"account\":null}");
     client.runFirst("whoami");
     assertThat(authorization()).isNull();
   }
@@ -119,13 +117,13 @@ class AccountCommandsTest {
     assertThat(client.out).contains("Ann", "courier", "deleted", "--cursor c1");
     assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/accounts?name=a*&limit=5");
 
-    client.first.enqueue(json(200, "{\"name\":\"Ann Lee\",\"deleted\":true}").build());
+    client.respond("{\"name\":\"Ann Lee\",\"deleted\":true}");
     assertThat(client.runFirst("account", "delete", "Ann Lee")).isZero();
     RecordedRequest delete = client.first.takeRequest();
     assertThat(delete.getMethod() + " " + delete.getTarget())
         .isEqualTo("DELETE /v1/accounts/Ann%20Lee");
 
-    client.first.enqueue(json(200, "{\"restaurantId\":\"r\",\"owner\":" + ACCOUNT + "}").build());
+    client.respond("{\"restaurantId\":\"r\",\"owner\":" + ACCOUNT + "}");
     assertThat(client.runFirst("account", "own", "r", "Ann")).isZero();
     assertThat(client.out).contains("Owner: Ann");
     RecordedRequest own = client.first.takeRequest();

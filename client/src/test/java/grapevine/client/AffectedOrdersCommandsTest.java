@@ -49,7 +49,6 @@ class AffectedOrdersCommandsTest {
   }
 
   private void answer(String orders) {
-    client.first.enqueue(
-        json(200, "{\"restaurantId\":\"r-1\",\"affectedOrders\":[" + orders + "]}").build());
+    client.respond("{\"restaurantId\":\"r-1\",\"affectedOrders\":[" + orders + "]}");
   }
 }

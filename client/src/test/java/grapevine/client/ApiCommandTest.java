@@ -34,7 +34,7 @@ class ApiCommandTest {
         json(201, "{\"session\":\"secret\"}").addHeader("Causal-Token", "t-1").build());
     client.run(url(client.first), "pass word\n", "login", "Ann");
     client.first.takeRequest();
-    client.first.enqueue(json(200, BODY).build());
+    client.respond(BODY);
 
     assertThat(client.runFirst("api", "get", "/v1/restaurants?postcode=DH1 3LE&q=a%26b")).isZero();
 
@@ -85,7 +85,7 @@ class ApiCommandTest {
     client.becomeGuest();
     String secret = "ffeeddccbbaa99887766554433221100";
     Path key = Files.writeString(folder.resolve("cluster.key"), secret);
-    client.first.enqueue(json(200, "{}").build());
+    client.respond("{}");
 
     assertThat(client.runFirst("api", method, "/v1/x", "--cluster-key", key.toString())).isZero();
 
@@ -188,7 +188,7 @@ class ApiCommandTest {
 
   @Test
   void a_stream_prints_a_line_for_each_event_until_it_is_refused() throws Exception {
-    client.first.enqueue(json(200, "{}").build());
+    client.respond("{}");
     client.first.enqueue(
         new MockResponse.Builder().body("data: {\"n\":1}\n\nid: t-2\ndata: {\"n\":2}\n\n").build());
     client.first.enqueue(json(401, "{\"code\":\"SESSION_EXPIRED\"}").build());

@@ -35,7 +35,7 @@ class AreaCommandsTest {
     "30km, 30000"
   })
   void a_distance_is_typed_as_people_write_it(String typed, int metres) throws Exception {
-    client.first.enqueue(json(200, NONE).build());
+    client.respond(NONE);
     assertThat(deliveries("--postcode|DH1 3LE|--within|" + typed)).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/deliveries?postcode=DH1%203LE&withinMetres=" + metres);
@@ -51,7 +51,7 @@ class AreaCommandsTest {
 
   @Test
   void districts_need_no_quotes_and_no_postcode() throws Exception {
-    client.first.enqueue(json(200, NONE).build());
+    client.respond(NONE);
     assertThat(deliveries("--districts|ls6|ls7")).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/deliveries?districts=ls6%20ls7");
@@ -62,7 +62,7 @@ class AreaCommandsTest {
 
   @Test
   void a_postcode_needs_no_quotes() throws Exception {
-    client.first.enqueue(json(200, NONE).build());
+    client.respond(NONE);
     assertThat(deliveries("--postcode|DH1|3LE|--within|3km")).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/deliveries?postcode=DH1%203LE&withinMetres=3000");
@@ -79,14 +79,14 @@ class AreaCommandsTest {
 
   @Test
   void an_empty_area_is_named_with_its_default_distance() {
-    client.first.enqueue(json(200, NONE).build());
+    client.respond(NONE);
     assertThat(deliveries("--postcode|dh1 3le")).isZero();
     assertThat(client.out).contains("No deliveries are waiting for a courier within 5.0 km of DH1 3LE.");
   }
 
   @Test
   void a_postcode_without_a_position_gets_no_distance() {
-    client.first.enqueue(json(200, "{\"items\":[],\"districts\":[\"LS6\"]}").build());
+    client.respond("{\"items\":[],\"districts\":[\"LS6\"]}");
     assertThat(deliveries("--postcode|ls6 2ue")).isZero();
     assertThat(client.out)
         .isEqualToIgnoringWhitespace(
@@ -96,10 +96,10 @@ class AreaCommandsTest {
   @Test
   void only_the_list_of_an_area_has_distances() {
     String near = ApiBodies.ORDERS.replace("\"settled\"", "\"distanceMetres\":1240,\"settled\"");
-    client.first.enqueue(json(200, near).build());
+    client.respond(near);
     assertThat(deliveries("--postcode|DH1 3LE")).isZero();
     assertThat(client.out).contains("Away", "1.2 km");
-    client.first.enqueue(json(200, ApiBodies.ORDERS).build());
+    client.respond(ApiBodies.ORDERS);
     assertThat(client.runFirst("deliveries")).isZero();
     assertThat(client.out).contains("o-77").doesNotContain("Away");
   }

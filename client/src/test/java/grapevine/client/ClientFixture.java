@@ -100,6 +100,18 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
         new WaitIndicator(System.err, false));
   }
 
+  /** Queues a 200 response at the first front end for each JSON body. */
+  void respond(String... bodies) {
+    for (String body : bodies) {
+      first.enqueue(json(200, body).build());
+    }
+  }
+
+  /** The body of the next request that the first front end has received. */
+  String nextBody() throws InterruptedException {
+    return first.takeRequest().getBody().utf8();
+  }
+
   int runFirst(String... args) {
     return run(url(first), "", args);
   }
@@ -137,8 +149,8 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
   private int run(String frontEnds, InputStream input, String... args) {
     List<String> all = new ArrayList<>(Arrays.asList(args));
     all.addAll(List.of("--session", session.toString()));
-    if (!all.contains(
-        "--timeout")) { // Only tests of the timeout may depend on the speed of the machine.
+    // Only tests of the timeout may depend on the speed of the machine.
+    if (!all.contains("--timeout")) {
       all.addAll(List.of("--timeout", Long.toString(PATIENCE.toSeconds())));
     }
     return run(frontEnds, input, all);

@@ -20,7 +20,7 @@ class CommandsTest {
 
   @Test
   void restaurants_asks_with_every_filter_and_fits_80_columns() throws Exception {
-    client.first.enqueue(json(200, ApiBodies.RESTAURANTS).build());
+    client.respond(ApiBodies.RESTAURANTS);
     int exitCode =
         client.runFirst(
             "restaurants",
@@ -56,7 +56,7 @@ class CommandsTest {
       strings = {"menu r-1", "show o-77", "orders", "cluster", "quote r-1 --collection --item i-1"})
   void json_is_passed_through_as_it_came(String command) {
     String body = "{ \"as\" : [\"it\",\n \"came\"] , \"amount\": 1.50 }";
-    client.first.enqueue(json(200, body).build());
+    client.respond(body);
     assertThat(client.runFirst((command + " --json").split(" "))).isZero();
     assertThat(client.out).isEqualTo(body + System.lineSeparator());
   }
@@ -131,7 +131,7 @@ class CommandsTest {
             .replace(
                 "\"linePence\":2690", "\"linePence\":2690,\"choices\":[\"Mild\",\"Ri\\u0007ce\"]")
             .replace("Saffron House", "A\\u001b[2J\\u009bB\\u202eC");
-    client.first.enqueue(json(200, order).build());
+    client.respond(order);
     client.runFirst("show", "o-77");
     assertThat(client.out)
         .doesNotContain("\u001b", "\u009b", "\u202e")
@@ -142,7 +142,7 @@ class CommandsTest {
   @Test
   void cancel_sends_reason_and_key() throws Exception {
     client.becomeGuest();
-    client.first.enqueue(json(200, ApiBodies.ORDER.replace("PLACED", "CANCELLED")).build());
+    client.respond(ApiBodies.ORDER.replace("PLACED", "CANCELLED"));
     assertThat(client.runFirst("cancel", "o-77", "--reason", "late", "--key", "k-1")).isZero();
     var request = client.first.takeRequest();
     assertThat(request.getTarget()).isEqualTo("/v1/orders/o-77/cancel");
@@ -187,7 +187,7 @@ class CommandsTest {
     String command = "place r-1 --collection --item i-1 --name Ada --phone 0191-3342000";
     assertThat(client.runFirst(command.split(" "))).isZero();
     client.first.takeRequest();
-    assertThat(client.first.takeRequest().getBody().utf8())
+    assertThat(client.nextBody())
         .contains(
             "\"deliverTo\":{\"name\":\"Ada\",\"line1\":\"Collection\",\"phone\":\"0191-3342000\"}");
   }
@@ -203,7 +203,7 @@ class CommandsTest {
 
   @Test
   void quote_shows_why_a_basket_cannot_be_ordered() {
-    client.first.enqueue(json(200, ApiBodies.QUOTE_REFUSED).build());
+    client.respond(ApiBodies.QUOTE_REFUSED);
     assertThat(client.runFirst("quote", "r-1", "--postcode", "DH1 3LE", "--item", "i-1")).isZero();
     assertThat(client.out).contains("! Add 5.75", "BELOW_MINIMUM", "cannot be ordered");
   }
@@ -240,7 +240,7 @@ class CommandsTest {
         ApiBodies.ORDER
             .replace("o-77", "ord_" + "a".repeat(26))
             .replace("PLACED", "OUT_FOR_DELIVERY");
-    client.first.enqueue(json(200, "{\"items\":[" + order + "]}").build());
+    client.respond("{\"items\":[" + order + "]}");
     assertThat(client.runFirst("orders")).isZero();
     assertThat(client.out).contains("ord_" + "a".repeat(26) + "  OUT_FOR_DELIVERY");
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
@@ -258,32 +258,8 @@ class CommandsTest {
 
   @Test
   void an_answer_that_is_not_json_is_a_failure_in_words() {
-    client.first.enqueue(json(200, "<html>a proxy</html>").build());
+    client.respond("<html>a proxy</html>");
     assertThat(client.runFirst("orders")).isEqualTo(1);
     assertThat(client.err).contains("Not a Grapevine front end");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "order",
-        "restaurants",
-        "menu",
-        "quote",
-        "place",
-        "orders",
-        "show",
-        "cancel",
-        "name",
-        "claim",
-        "release",
-        "stock",
-        "voucher",
-        "cluster"
-      })
-  void help_has_examples_and_fits_80_columns(String command) {
-    assertThat(client.runFirst(command, "--help")).isZero();
-    assertThat(client.out).contains("Examples:", "grapevine " + command, "--front-end");
-    assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
   }
 }

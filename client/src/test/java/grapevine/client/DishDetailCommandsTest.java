@@ -54,7 +54,7 @@ class DishDetailCommandsTest {
             + "'zones':[{'fromMetres':3000,'extraFeePence':150,'minimumOrderPence':1500}]}"
       })
   void what_is_typed_becomes_one_change(String command, String path, String body) throws Exception {
-    client.first.enqueue(json(200, "{}").build());
+    client.respond("{}");
     assertThat(client.runFirst(command.split("  ", -1))).as(client.err).isZero();
     RecordedRequest request = client.first.takeRequest();
     assertThat(request.getMethod() + " " + request.getTarget())
@@ -93,8 +93,8 @@ class DishDetailCommandsTest {
     String before =
         "{'restaurantId':'r-1','dates':{'2026-12-31':[],'2027-01-01':[]},'lastOrdersMinutes':30,"
             + "'hours':{'mon':[['12:00','14:30']],'tue':[]}}";
-    client.first.enqueue(json(200, before.replace('\'', '"')).build());
-    client.first.enqueue(json(200, before.replace('\'', '"')).build());
+    client.respond(before.replace('\'', '"'));
+    client.respond(before.replace('\'', '"'));
     String[] command = {
       "hours",
       "r-1",
@@ -107,7 +107,7 @@ class DishDetailCommandsTest {
     };
     assertThat(client.runFirst(command)).as(client.err).isZero();
     assertThat(client.first.takeRequest().getMethod()).isEqualTo("GET");
-    assertThat(client.first.takeRequest().getBody().utf8().replace('"', '\''))
+    assertThat(client.nextBody().replace('"', '\''))
         .isEqualTo(
             "{'hours':{'mon':[['12:00','14:30']],'tue':[]},'dates':{'2026-12-25':[],"
                 + "'2026-12-26':[['12:00','16:00']],'2026-12-31':[]}}");
@@ -119,11 +119,11 @@ class DishDetailCommandsTest {
     String terms =
         "{'minimumOrderPence':1500,'bands':[{'minimumAmountPence':0,'feePence':299}],'zones':["
             + "{'fromMetres':3000,'extraFeePence':150,'minimumOrderPence':2000}]}";
-    client.first.enqueue(json(200, terms.replace('\'', '"')).build());
-    client.first.enqueue(json(200, terms.replace('\'', '"')).build());
+    client.respond(terms.replace('\'', '"'));
+    client.respond(terms.replace('\'', '"'));
     assertThat(client.runFirst("terms", "r-1", "--zone", "none")).isZero();
     client.first.takeRequest();
-    assertThat(client.first.takeRequest().getBody().utf8().replace('"', '\''))
+    assertThat(client.nextBody().replace('"', '\''))
         .isEqualTo(terms.replaceFirst("'zones':.*", "'zones':[]}"));
     assertThat(client.out).contains("From 3.0 km away: \u00a31.50 more, minimum order \u00a320.00");
   }

@@ -38,7 +38,7 @@ class DishFactsTest {
   @CsvSource({"40", "80"})
   void a_menu_says_what_is_in_the_dishes_and_what_choices_change(int width) {
     client.width = width;
-    client.first.enqueue(json(200, PIE).build());
+    client.respond(PIE);
     assertThat(client.runFirst("menu", "r-1")).isZero();
     assertThat(client.out.lines()).allMatch(line -> line.length() <= width, client.out);
     assertThat(client.out.replaceAll("\\s+", " "))
@@ -56,11 +56,10 @@ class DishFactsTest {
   void ids_are_never_cut_even_in_narrow_windows() {
     String id = "own-aaj4mr2ibfpe4wcvss2uy73veq";
     client.width = 40;
-    client.first.enqueue(
-        json(200, PIE.replace("i-1", id).replace("\"secret\"", "\"" + id + "\"")).build());
+    client.respond(PIE.replace("i-1", id).replace("\"secret\"", "\"" + id + "\""));
     client.runFirst("menu", id);
     assertThat(client.out).contains("  1  " + id + "\n     Leek pie  ", "\n         " + id + "\n");
-    client.first.enqueue(json(200, ApiBodies.RESTAURANTS.replace("r-1", id)).build());
+    client.respond(ApiBodies.RESTAURANTS.replace("r-1", id));
     client.runFirst("restaurants", "--postcode", "DH1");
     assertThat(client.out).contains("Saffron House", "\n   " + id + "\n");
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 40, client.out);
@@ -68,24 +67,20 @@ class DishFactsTest {
 
   @Test
   void a_line_of_a_basket_has_the_allergens_of_dish_and_choices() {
-    client.first.enqueue(
-        json(
-                200,
-                ApiBodies.QUOTE.replace(
+    client.respond(ApiBodies.QUOTE.replace(
                     "\"linePence\"",
-                    "\"diet\":[\"halal\"],\"allergens\":[\"milk\",\"nuts\"],\"linePence\""))
-            .build());
+                    "\"diet\":[\"halal\"],\"allergens\":[\"milk\",\"nuts\"],\"linePence\""));
     assertThat(client.runFirst("quote", "r-1", "--collection", "--item", "i-3")).isZero();
     assertThat(client.out).contains("     halal; allergens: milk, nuts");
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.out).contains("     allergens: ask the restaurant");
   }
 
   @Test
   void the_dialogue_shows_the_same_before_it_asks() {
-    client.first.enqueue(json(200, closed()).build());
-    client.first.enqueue(json(200, PIE).build());
+    client.respond(closed());
+    client.respond(PIE);
     client.run(url(client.first), "DH1 3LE\n2\n1 1\n1\n\nq\n", "order");
     assertThat(client.out)
         .contains("vegan; allergens: gluten, soya")
@@ -95,7 +90,7 @@ class DishFactsTest {
 
   @Test
   void a_list_says_when_closed_restaurants_open() {
-    client.first.enqueue(json(200, closed()).build());
+    client.respond(closed());
     assertThat(client.runFirst("restaurants", "--postcode", "DH1")).isZero();
     assertThat(client.out).containsPattern("closed.*\n   Opens [A-Z][a-z]{2} [0-9]{2}:[0-9]{2}\n");
     assertThat(client.out).containsOnlyOnce("Opens");

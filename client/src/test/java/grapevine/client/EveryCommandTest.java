@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.client.command.RootCommand;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -36,9 +39,17 @@ class EveryCommandTest {
           "grapevine message",
           "grapevine notice");
 
+  /** Commands that call no front end: groups, local commands and calls to a replica manager. */
+  private static final Pattern WITHOUT_FRONT_END =
+      Pattern.compile(
+          "grapevine( (account|dish|favourite|restaurant|message|notice|demo|completion|credential|cluster .+))?");
+
   private static final CommandLine ROOT = RootCommand.commandLine(new RootCommand(null));
 
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+
+  @TempDir Path folder;
+  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   static Stream<String> commands() {
     return walk(ROOT).stream().map(line -> line.getCommandSpec().qualifiedName());
@@ -57,7 +68,18 @@ class EveryCommandTest {
     CommandLine line = command(name);
     assertThat(line.getCommandSpec().findOption("--no-color")).isNotNull();
     assertThat(line.getCommandSpec().usageMessage().description()).isNotEmpty();
-    assertThat(line.getUsageMessage()).contains("Example", name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void help_has_examples_and_fits_80_columns(String name) {
+    String[] args = (name + " --help").substring("grapevine ".length()).split(" ", -1);
+    assertThat(client.runBare(args)).isZero();
+    assertThat(client.out).containsPattern("Examples?:").contains(name);
+    assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
+    if (!WITHOUT_FRONT_END.matcher(name).matches()) {
+      assertThat(client.out).contains("--front-end");
+    }
   }
 
   /** The client itself must accept every example in its help. */

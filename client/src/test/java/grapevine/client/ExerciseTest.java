@@ -15,10 +15,10 @@ class ExerciseTest {
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   private void requireNotYetAndThenSolved(String before, String after, String... exercise) {
-    client.first.enqueue(json(200, before).build());
+    client.respond(before);
     assertThat(client.runFirst(exercise)).isEqualTo(1);
     assertThat(client.out).startsWith("Not yet. ");
-    client.first.enqueue(json(200, after).build());
+    client.respond(after);
     assertThat(client.runFirst(exercise)).isZero();
   }
 

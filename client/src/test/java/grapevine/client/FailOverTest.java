@@ -101,7 +101,7 @@ class FailOverTest {
     assertThat(client.runFirst("place", "r-1", "--collection", "--item", "i-1", "--note", "@home"))
         .isZero();
     client.first.takeRequest();
-    assertThat(client.first.takeRequest().getBody().utf8()).contains("\"note\":\"@home\"");
+    assertThat(client.nextBody()).contains("\"note\":\"@home\"");
   }
 
   @Test
@@ -117,7 +117,7 @@ class FailOverTest {
   void retry_after_brings_a_second_round() {
     client.first.enqueue(
         json(429, "{\"code\":\"TOO_MANY_REQUESTS\"}").addHeader("Retry-After", "0").build());
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.errText).contains("Trying again.");
     assertThat(client.out).contains("Order o-77");

@@ -41,7 +41,7 @@ class KitchenCommandsTest {
         "fail --reason late"
       })
   void each_move_is_one_call_with_a_key(String command) throws Exception {
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst((command + " o-77 --key k-1").split(" "))).isZero();
     var request = client.first.takeRequest();
     assertThat(request.getMethod() + " " + request.getTarget())
@@ -54,7 +54,7 @@ class KitchenCommandsTest {
 
   @Test
   void past_orders_are_found_by_what_a_caller_says() throws Exception {
-    client.first.enqueue(json(200, ApiBodies.ORDERS).build());
+    client.respond(ApiBodies.ORDERS);
     assertThat(client.runFirst("inbox", "r-1", "--find", "KD 471")).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/restaurants/r-1/orders/search?q=KD%20471");
@@ -69,8 +69,8 @@ class KitchenCommandsTest {
         "services":[{"service":"DELIVERY","orders":3,"totalPence":4500}],\
         "dishes":[{"name":"Pie","quantity":5,"totalPence":4000}]}""";
     Path file = folder.resolve("december.csv");
-    client.first.enqueue(json(200, "Number,Name").build());
-    client.first.enqueue(json(200, takings).build());
+    client.respond("Number,Name");
+    client.respond(takings);
     String[] command = {
       "takings", "r-1", "--from", "2026-12-01", "--to", "2026-12-31", "--orders", file.toString()
     };
@@ -81,7 +81,7 @@ class KitchenCommandsTest {
     assertThat(file).hasContent("Number,Name");
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/restaurants/r-1/orders/export?from=2026-12-01&to=2026-12-31");
-    client.first.enqueue(json(200, "other").build());
+    client.respond("other");
     assertThat(client.runFirst(command)).isEqualTo(2);
     assertThat(file).hasContent("Number,Name");
   }
@@ -90,9 +90,9 @@ class KitchenCommandsTest {
   @ValueSource(strings = {"accept", "delay"})
   void a_time_from_now_is_sent_as_an_instant(String command) throws Exception {
     Instant before = Instant.now();
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst(command, "o-77", "--ready-in", "1h5m")).isZero();
-    String body = client.first.takeRequest().getBody().utf8();
+    String body = client.nextBody();
     Instant readyAt = Instant.parse(Json.read(body, JsonNode.class).path("readyAt").asText());
     assertThat(readyAt)
         .isBetween(before.plus(Duration.ofMinutes(65)), Instant.now().plus(Duration.ofMinutes(66)));
@@ -125,7 +125,7 @@ class KitchenCommandsTest {
         "deliveries --restaurant r-1 | /v1/deliveries?restaurantId=r-1"
       })
   void lists_are_asked_for_with_their_filters(String command, String target) throws Exception {
-    client.first.enqueue(json(200, ApiBodies.ORDERS).build());
+    client.respond(ApiBodies.ORDERS);
     assertThat(client.runFirst(command.split(" "))).isZero();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo(target);
     assertThat(client.out).contains("o-77");
@@ -134,19 +134,15 @@ class KitchenCommandsTest {
 
   @Test
   void an_empty_page_shows_the_next_cursor() {
-    client.first.enqueue(json(200, "{\"items\":[],\"nextCursor\":\"abc\"}").build());
+    client.respond("{\"items\":[],\"nextCursor\":\"abc\"}");
     assertThat(client.runFirst("deliveries")).isZero();
     assertThat(client.out).contains("No deliveries are waiting", "--cursor abc");
   }
 
   @Test
   void a_reason_is_shown_with_its_event() {
-    client.first.enqueue(
-        json(
-                200,
-                ApiBodies.ORDER.replace(
-                    "\"by\":\"customer\"", "\"by\":\"customer\",\"reason\":\"too\\u0007 late\""))
-            .build());
+    client.respond(ApiBodies.ORDER.replace(
+                    "\"by\":\"customer\"", "\"by\":\"customer\",\"reason\":\"too\\u0007 late\""));
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.out).contains("\"too").doesNotContain("\u0007");
   }
@@ -156,27 +152,6 @@ class KitchenCommandsTest {
     client.first.enqueue(problem(403, "NOT_ALLOWED"));
     assertThat(client.runFirst("inbox", "r-1")).isEqualTo(4);
     assertThat(client.err).contains("NOT_ALLOWED");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "inbox",
-        "accept",
-        "reject",
-        "prepare",
-        "delay",
-        "ready",
-        "collect",
-        "deliveries",
-        "pick-up",
-        "deliver",
-        "fail"
-      })
-  void help_has_examples_and_fits_80_columns(String command) {
-    assertThat(client.runFirst(command, "--help")).isZero();
-    assertThat(client.out).contains("Examples:", "grapevine " + command, "--front-end");
-    assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
   }
 
   @ParameterizedTest
@@ -214,7 +189,7 @@ class KitchenCommandsTest {
 
   private void answer(String... singleQuoted) {
     for (String body : singleQuoted) {
-      client.first.enqueue(json(200, body.replace('\'', '"')).build());
+      client.respond(body.replace('\'', '"'));
     }
   }
 }

@@ -47,7 +47,7 @@ class MenuFileCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"{ \"dishes\":[],  \"left\":[]}", "{\"refused\":\"NOT_A_MENU\"}"})
   void a_dry_run_prints_the_answer_as_it_came(String answer) throws Exception {
-    client.first.enqueue(json(200, answer).build());
+    client.respond(answer);
     int exitCode = client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run", "--json");
     assertThat(exitCode).isEqualTo(answer.contains("refused") ? 4 : 0);
     assertThat(client.out).isEqualTo(answer + System.lineSeparator());
@@ -62,14 +62,14 @@ class MenuFileCommandsTest {
 
   @Test
   void people_see_the_dishes_and_what_was_left_out() {
-    client.first.enqueue(json(200, UNDERSTOOD).build());
+    client.respond(UNDERSTOOD);
     assertThat(client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run")).isZero();
     assertThat(client.out)
         .containsPattern("Puddings +Crème brûlée +£4.20 +Small, Large \\+£0.50")
         .contains("Row 6, Soup of the day: the price is missing", "no name: the name is missing")
         .contains("Dishes: 2. Nothing was changed.");
     client.width = 40;
-    client.first.enqueue(json(200, UNDERSTOOD).build());
+    client.respond(UNDERSTOOD);
     client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run");
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 40, client.out);
   }
@@ -84,7 +84,7 @@ class MenuFileCommandsTest {
                 "\"allergens\":[\"celery\",\"eggs\",\"gluten\",\"milk\",\"sulphites\"]")
             .replace("\"pricePence\":50", "\"pricePence\":50,\"allergens\":[\"nuts\"]");
     client.width = width;
-    client.first.enqueue(json(200, stated).build());
+    client.respond(stated);
     assertThat(client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run")).isZero();
     assertThat(client.out.replaceAll("\\s+", " "))
         .containsSubsequence(
@@ -105,7 +105,7 @@ class MenuFileCommandsTest {
         "unused":[{"kind":"SHEET","name":"Notes","row":null},{"kind":"OPTION","name":"Milks","row":null},
          {"kind":"ROW","name":"Spring","row":1}]}}
       """;
-    client.first.enqueue(json(200, answer).build());
+    client.respond(answer);
 
     client.runFirst(
         "dish",
@@ -134,12 +134,8 @@ class MenuFileCommandsTest {
 
   @Test
   void an_import_changes_the_menu_and_can_be_repeated() throws Exception {
-    client.first.enqueue(
-        json(
-                200,
-                "{\"restaurantId\":\"r-1\",\"added\":7,\"changed\":2,\"removed\":1,\"unchanged\":0,"
-                    + "\"left\":[{\"row\":9,\"name\":\"Roast\",\"reason\":\"PRICE_UNCLEAR\"}]}")
-            .build());
+    client.respond("{\"restaurantId\":\"r-1\",\"added\":7,\"changed\":2,\"removed\":1,\"unchanged\":0,"
+                    + "\"left\":[{\"row\":9,\"name\":\"Roast\",\"reason\":\"PRICE_UNCLEAR\"}]}");
     String[] command = {
       "dish", "import", "r-1", menu.toString(), "--prices", "pence", "--replace", "--key", "k-1"
     };
@@ -153,7 +149,7 @@ class MenuFileCommandsTest {
 
   @Test
   void a_refused_file_ends_with_4_and_says_what_to_do() {
-    client.first.enqueue(json(200, "{\"refused\":\"PRICES_AMBIGUOUS\"}").build());
+    client.respond("{\"refused\":\"PRICES_AMBIGUOUS\"}");
     assertThat(client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run")).isEqualTo(4);
     assertThat(client.out).contains("--prices pounds");
     client.first.enqueue(problem(422, "MENU_FILE_REFUSED"));
@@ -195,7 +191,7 @@ class MenuFileCommandsTest {
     client.first.enqueue(new MockResponse.Builder().body(csv).build());
     assertThat(client.runFirst("dish", "export", "r-1")).isZero();
     assertThat(client.out).isEqualTo(csv);
-    client.first.enqueue(json(200, "[ ]").build());
+    client.respond("[ ]");
     assertThat(client.runFirst("dish", "export", "r-1", "--json")).isZero();
     assertThat(client.out).isEqualTo("[ ]" + System.lineSeparator());
     client.first.takeRequest();

@@ -56,7 +56,7 @@ class MessageCommandsTest {
         {"items":[{"stars":2,"text":"Cold","answer":{"text":"Sorry","reviewChanged":false}},
          {"stars":5,"text":"Hot now","answer":{"text":"New bags","reviewChanged":true}},
          {"stars":4,"text":"Fine"}]}""";
-    client.first.enqueue(json(200, page).build());
+    client.respond(page);
     assertThat(client.runFirst("reviews", "r-1")).isZero();
     assertThat(client.out.lines())
         .containsSequence("  Cold", "The restaurant answered:", "  Sorry")
@@ -69,15 +69,15 @@ class MessageCommandsTest {
     client.becomeGuest();
     String review =
         "{\"stars\":4,\"text\":null,\"by\":\"Ann\",\"at\":\"2026-11-21T18:00:00.000Z\"}";
-    client.first.enqueue(json(200, review).build());
-    client.first.enqueue(json(200, review).build());
+    client.respond(review);
+    client.respond(review);
     assertThat(client.runFirst("review", "o-7", "4")).isZero();
     assertThat(client.out).contains("Ann, 4 of 5 stars");
     assertThat(client.runFirst("review", "o-7", "4", "Hot and on time")).isZero();
     var first = client.first.takeRequest();
     assertThat(first.getMethod() + " " + first.getTarget()).isEqualTo("PUT /v1/orders/o-7/review");
     assertThat(first.getBody().utf8()).isEqualTo("{\"stars\":4}");
-    assertThat(client.first.takeRequest().getBody().utf8())
+    assertThat(client.nextBody())
         .isEqualTo("{\"stars\":4,\"text\":\"Hot and on time\"}");
   }
 
@@ -94,7 +94,7 @@ class MessageCommandsTest {
       })
   void lists_are_asked_for_and_shown_within_80_columns(String command, String target)
       throws Exception {
-    client.first.enqueue(json(200, "{\"items\":[" + MESSAGE + "],\"nextCursor\":\"n1\"}").build());
+    client.respond("{\"items\":[" + MESSAGE + "],\"nextCursor\":\"n1\"}");
     assertThat(client.runFirst(command.split(" "))).isZero();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo(target);
     assertThat(client.out)
@@ -106,14 +106,14 @@ class MessageCommandsTest {
   @Test
   void the_lines_of_a_message_stay_lines() {
     String message = MESSAGE.replace("Lunch?", "Lunch?\\nAt one.\\r");
-    client.first.enqueue(json(200, "{\"items\":[" + message + "],\"nextCursor\":null}").build());
+    client.respond("{\"items\":[" + message + "],\"nextCursor\":null}");
     client.runFirst("message", "list");
     assertThat(client.out.lines().map(String::strip)).contains("Lunch?", "At one.");
   }
 
   @Test
   void unread_messages_are_marked_and_have_their_ids() {
-    client.first.enqueue(json(200, "{\"items\":[" + MESSAGE + "],\"nextCursor\":null}").build());
+    client.respond("{\"items\":[" + MESSAGE + "],\"nextCursor\":null}");
     client.runFirst("message", "list");
     assertThat(client.out).startsWith("* 2026-11-21T18:00:00.000Z  Bob").contains("  id m-1");
   }
@@ -121,7 +121,7 @@ class MessageCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"notice list", "message list", "reviews r-1"})
   void json_is_passed_through_as_it_came(String command) {
-    client.first.enqueue(json(200, "{ \"items\" : [] }").build());
+    client.respond("{ \"items\" : [] }");
     assertThat(client.runFirst((command + " --json").split(" "))).isZero();
     assertThat(client.out).isEqualTo("{ \"items\" : [] }" + System.lineSeparator());
   }
@@ -148,22 +148,5 @@ class MessageCommandsTest {
     assertThat(client.runFirst(command.split(" "))).isEqualTo(2);
     assertThat(client.err.lines()).hasSize(1);
     assertThat(client.err).startsWith("grapevine");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "message send",
-        "message list",
-        "message read",
-        "notice post",
-        "notice list",
-        "review",
-        "reviews"
-      })
-  void help_has_examples_and_fits_80_columns(String command) {
-    assertThat(client.runFirst((command + " --help").split(" "))).isZero();
-    assertThat(client.out).contains("Examples:", "grapevine " + command, "--front-end");
-    assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
   }
 }

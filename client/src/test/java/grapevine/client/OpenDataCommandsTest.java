@@ -42,7 +42,7 @@ class OpenDataCommandsTest {
   @Test
   void a_postcode_is_shown_with_warnings_and_credits() throws Exception {
     for (String[] spelling : new String[][] {{"postcode", "DH1 3LE"}, {"postcode", "DH1", "3LE"}}) {
-      client.first.enqueue(json(200, PLACE).build());
+      client.respond(PLACE);
       assertThat(client.runFirst(spelling)).isZero();
       assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/postcodes/DH1%203LE");
     }
@@ -59,7 +59,7 @@ class OpenDataCommandsTest {
   @Test
   void the_state_of_the_providers_is_shown() throws Exception {
     ClusterKey key = ClusterKey.of("00112233445566778899aabbccddeeff");
-    client.first.enqueue(json(200, PROVIDERS).build());
+    client.respond(PROVIDERS);
     URI url = URI.create(ClientFixture.url(client.first));
     ApiResponse answer =
         new ReplicaAdmin(ClusterTls.plain(key), Duration.ofSeconds(10)).get(url, "/providers");

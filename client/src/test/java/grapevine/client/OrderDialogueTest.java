@@ -144,7 +144,7 @@ class OrderDialogueTest {
     for (int i = 0; i < 2; i++) {
       client.first.enqueue(problem(504, "OUTCOME_UNKNOWN"));
     }
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     client.first.enqueue(events(ApiBodies.ORDER));
     String input = TO_REVIEW + "\n" + DETAILS + "yes\nb\n\n";
     assertThat(client.run(url(client.first), input, "order")).isZero();

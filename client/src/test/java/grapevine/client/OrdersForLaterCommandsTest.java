@@ -27,7 +27,7 @@ class OrdersForLaterCommandsTest {
     String arrival =
         "\"arrival\":{\"from\":\"2020-01-01T18:30:00Z\",\"to\":\"2020-01-01T18:40:00Z\"}}";
     String line = "{\"quantity\":1,\"name\":\"Pie\",\"note\":\"no onions\",\"ordered\":2}";
-    client.first.enqueue(json(200, "{\"lines\":[" + line + "]," + arrival).build());
+    client.respond("{\"lines\":[" + line + "]," + arrival);
     String[] command = {
       "quote",
       "r-1",
@@ -40,7 +40,7 @@ class OrdersForLaterCommandsTest {
       "2020-01-01 18:30"
     };
     assertThat(client.runFirst(command)).isZero();
-    assertThat(client.first.takeRequest().getBody().utf8())
+    assertThat(client.nextBody())
         .contains("\"note\":\"no onions\"", "\"wantedAt\":\"2020-01-01T18:30:00Z\"");
     assertThat(client.out)
         .contains("Expected Wed 1 Jan 18:30 to 18:40", "\"no onions\"", "2 ordered");
@@ -52,12 +52,12 @@ class OrdersForLaterCommandsTest {
   @Test
   void the_free_times_are_listed_and_the_owner_limits_them() throws Exception {
     client.becomeGuest();
-    client.first.enqueue(json(200, "{\"perQuarter\":4," + SLOTS + "}").build());
+    client.respond("{\"perQuarter\":4," + SLOTS + "}");
     assertThat(client.runFirst("slots", "r-1", "--date", "2020-01-01")).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/restaurants/r-1/slots?date=2020-01-01");
     assertThat(client.out).contains("Wed 1 Jan 18:30, 18:45", "at most 4.");
-    client.first.enqueue(json(200, "{\"perQuarter\":null}").build());
+    client.respond("{\"perQuarter\":null}");
     assertThat(client.runFirst("slots", "r-1", "--per-quarter", "unlimited")).isZero();
     RecordedRequest limit = client.first.takeRequest();
     assertThat(limit.getMethod()).isEqualTo("PUT");
@@ -67,7 +67,7 @@ class OrdersForLaterCommandsTest {
 
   @Test
   void who_comes_too_late_for_a_quarter_reads_which_ones_are_free() {
-    client.first.enqueue(json(200, "{\"items\":[]}").build());
+    client.respond("{\"items\":[]}");
     client.first.enqueue(json(409, "{\"code\":\"QUARTER_FULL\"," + SLOTS + "}").build());
     assertThat(client.runFirst("place", "r-1", "--collection", "--item", "pie")).isEqualTo(5);
     assertThat(client.err).contains("Free: Wed 1 Jan 18:30");
@@ -76,7 +76,7 @@ class OrdersForLaterCommandsTest {
   @Test
   void lines_that_ran_out_are_counted_as_people_count_them() throws Exception {
     client.becomeGuest();
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst("shorten", "o-77", "2=0", "--reason", "sold out")).isZero();
     RecordedRequest request = client.first.takeRequest();
     assertThat(request.getTarget()).isEqualTo("/v1/orders/o-77/shorten");
@@ -98,7 +98,7 @@ class OrdersForLaterCommandsTest {
   @Test
   void a_kitchen_lists_its_orders_for_later() throws Exception {
     String order = "{\"id\":\"o-1\",\"wantedAt\":\"2020-01-01T18:30:00Z\"}";
-    client.first.enqueue(json(200, "{\"items\":[" + order + "]}").build());
+    client.respond("{\"items\":[" + order + "]}");
     assertThat(client.runFirst("inbox", "r-1", "--later")).isZero();
     assertThat(client.first.takeRequest().getTarget()).contains("status=later");
     assertThat(client.out).contains("for Wed 1 Jan 18:30");

@@ -54,7 +54,7 @@ class OwnRestaurantCommandsTest {
 
   @Test
   void an_edit_sends_only_what_is_given_and_an_empty_text_removes() throws Exception {
-    client.first.enqueue(json(200, PROFILE).build());
+    client.respond(PROFILE);
     String[] command = {
       "restaurant",
       "edit",
@@ -79,7 +79,7 @@ class OwnRestaurantCommandsTest {
   void a_restaurant_is_hidden_and_comes_back() throws Exception {
     for (boolean isListed : new boolean[] {false, true}) {
       String answer = "{\"restaurantId\":\"own-a\",\"listed\":" + isListed + "}";
-      client.first.enqueue(json(200, answer).build());
+      client.respond(answer);
       assertThat(client.runFirst("restaurant", isListed ? "unhide" : "hide", "own-a")).isZero();
       RecordedRequest request = client.first.takeRequest();
       assertThat(request.getTarget()).isEqualTo("/v1/restaurants/own-a/listed");
@@ -91,22 +91,21 @@ class OwnRestaurantCommandsTest {
   @Test
   void own_restaurants_are_listed_by_name_even_if_one_is_gone_from_the_map() {
     String own = "{\"id\":\"own-a\",\"name\":\"Ann's Pies\",\"openNow\":true}";
-    client.first.enqueue(json(200, "{\"restaurants\":[\"own-a\",\"osm-1\"]}").build());
-    client.first.enqueue(json(200, own).build());
+    client.respond("{\"restaurants\":[\"own-a\",\"osm-1\"]}");
+    client.respond(own);
     client.first.enqueue(problem(404, "RESTAURANT_UNKNOWN"));
     assertThat(client.runFirst("restaurant", "list")).isZero();
     assertThat(client.out).containsPattern("Ann's Pies +own-a +open").contains("osm-1");
-    client.first.enqueue(json(200, "{\"restaurants\":[]}").build());
+    client.respond("{\"restaurants\":[]}");
     assertThat(client.runFirst("restaurant", "list")).isZero();
     assertThat(client.out).contains("grapevine restaurant add");
   }
 
   @Test
   void a_restaurant_is_shown_with_its_next_opening() {
-    client.first.enqueue(json(200, PROFILE).build());
-    client.first.enqueue(
-        json(200, "{\"openNow\":false,\"opensAt\":\"2020-01-01T12:00:00Z\"}").build());
-    client.first.enqueue(json(200, "{\"listed\":true}").build());
+    client.respond(PROFILE);
+    client.respond("{\"openNow\":false,\"opensAt\":\"2020-01-01T12:00:00Z\"}");
+    client.respond("{\"listed\":true}");
     assertThat(client.runFirst("restaurant", "show", "own-a")).isZero();
     assertThat(client.out).contains("Phone: 0191 334 2000", "Opens Wed 1 Jan 12:00");
   }
@@ -114,14 +113,14 @@ class OwnRestaurantCommandsTest {
   @Test
   void its_owner_sees_a_hidden_restaurant_and_that_it_is_hidden() {
     String closed = "{\"id\":\"own-a\",\"name\":\"Ann's Pies\",\"openNow\":false}";
-    client.first.enqueue(json(200, "{\"restaurants\":[\"own-a\"]}").build());
-    client.first.enqueue(json(200, closed).build());
-    client.first.enqueue(json(200, "{\"listed\":false}").build());
+    client.respond("{\"restaurants\":[\"own-a\"]}");
+    client.respond(closed);
+    client.respond("{\"listed\":false}");
     assertThat(client.runFirst("restaurant", "list")).isZero();
     assertThat(client.out).containsPattern("Ann's Pies +own-a +hidden");
-    client.first.enqueue(json(200, PROFILE).build());
-    client.first.enqueue(json(200, closed).build());
-    client.first.enqueue(json(200, "{\"listed\":false}").build());
+    client.respond(PROFILE);
+    client.respond(closed);
+    client.respond("{\"listed\":false}");
     assertThat(client.runFirst("restaurant", "show", "own-a")).isZero();
     assertThat(client.out).contains("Phone: 0191 334 2000", "Hidden:");
   }
@@ -139,13 +138,5 @@ class OwnRestaurantCommandsTest {
     assertThat(client.runFirst(command.split(" ", -1))).isEqualTo(2);
     assertThat(client.err).contains("--help");
     assertThat(client.first.getRequestCount()).isZero();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"add", "edit", "list", "show", "hide", "unhide"})
-  void help_has_examples_and_fits_80_columns(String command) {
-    assertThat(client.runFirst("restaurant", command, "--help")).isZero();
-    assertThat(client.out).contains("Examples:", "grapevine restaurant " + command);
-    assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
   }
 }

@@ -38,7 +38,7 @@ class PersonalDataCommandsTest {
   void a_long_export_goes_into_a_new_file_that_only_its_owner_can_read() throws Exception {
     String data = "{\"names\":[\"" + "x".repeat(5 << 20) + "\"]}";
     Path file = folder.resolve("mine.json");
-    answer(data, "{}");
+    client.respond(data, "{}");
     assertThat(client.runFirst("account", "export", file.toString())).isZero();
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -50,7 +50,7 @@ class PersonalDataCommandsTest {
 
   @Test
   void an_operator_exports_the_customer_of_an_order() throws Exception {
-    answer("{\"orders\":[]}");
+    client.respond("{\"orders\":[]}");
     assertThat(client.runFirst("account", "export", "--order", "o-1")).isZero();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/personal-data?order=o-1");
     assertThat(client.out).isEqualTo("{\"orders\":[]}\n");
@@ -59,7 +59,7 @@ class PersonalDataCommandsTest {
   @Test
   void nothing_is_erased_without_the_word() {
     for (String typed : new String[] {"", "y\n"}) {
-      answer(GUEST);
+      client.respond(GUEST);
       assertThat(erase(typed)).isEqualTo(2);
       assertThat(client.errText).contains("as a guest", "nothing was erased");
     }
@@ -70,14 +70,14 @@ class PersonalDataCommandsTest {
   @Test
   void an_account_is_erased_with_its_password_and_then_forgotten_here() throws Exception {
     Files.writeString(client.session, "{\"guest\":\"guest-1\",\"login\":\"login-1\"}");
-    answer(ANN, "{\"id\":\"e-1\",\"stage\":\"PURGING\",\"missing\":[\"rm2\"]}", COMPLETE);
+    client.respond(ANN, "{\"id\":\"e-1\",\"stage\":\"PURGING\",\"missing\":[\"rm2\"]}", COMPLETE);
     client.first.enqueue(problem(401, "SESSION_INVALID"));
-    answer(NO_ORDERS);
+    client.respond(NO_ORDERS);
 
     assertThat(erase("erase\npass word\n")).isZero();
 
     client.first.takeRequest();
-    assertThat(nextBody()).isEqualTo("{\"password\":\"pass word\"}");
+    assertThat(client.nextBody()).isEqualTo("{\"password\":\"pass word\"}");
     assertThat(client.errText).contains("the account Ann", "Not confirmed yet by rm2.");
     assertThat(client.out).isEqualTo("Erased on every server, with 2 orders.\n");
     assertThat(Files.readString(client.session)).doesNotContain("guest-1", "login-1");
@@ -88,14 +88,14 @@ class PersonalDataCommandsTest {
   void a_guest_can_follow_an_open_order_until_the_erasure_is_complete() throws Exception {
     String waiting =
         "{\"id\":\"e-1\",\"stage\":\"ASKED\",\"openOrderCount\":1,\"openOrders\":[\"o-1\"]}";
-    answer(GUEST, waiting);
+    client.respond(GUEST, waiting);
     assertThat(erase("", "--yes")).isEqualTo(8);
     assertThat(client.out).contains("Waiting for 1 open order: o-1");
     assertThat(client.err).contains("grapevine account erasure e-1 --forget");
     assertThat(Files.readString(client.session)).contains("guest-1");
     assertThat(history).doesNotExist();
 
-    answer(COMPLETE, NO_ORDERS);
+    client.respond(COMPLETE, NO_ORDERS);
     assertThat(client.runFirst("account", "erasure", "e-1", "--forget", "--json")).isZero();
     assertThat(client.out).isEqualTo(COMPLETE + "\n");
     assertThat(Files.readString(client.session)).doesNotContain("guest-1");
@@ -103,7 +103,7 @@ class PersonalDataCommandsTest {
 
   @Test
   void a_guest_whose_orders_were_not_erased_is_kept() throws Exception {
-    answer(COMPLETE, "{\"items\":[{\"id\":\"o-2\"}]}");
+    client.respond(COMPLETE, "{\"items\":[{\"id\":\"o-2\"}]}");
     assertThat(client.runFirst("account", "erasure", "e-1", "--forget")).isZero();
     assertThat(client.errText).contains("not part of the erasure");
     assertThat(Files.readString(client.session)).contains("guest-1");
@@ -111,9 +111,9 @@ class PersonalDataCommandsTest {
 
   @Test
   void an_operator_who_erases_somebody_else_is_not_forgotten() throws Exception {
-    answer(COMPLETE);
+    client.respond(COMPLETE);
     assertThat(erase("", "--order", "o-1", "--order", "o-2", "--whole-customer", "--yes")).isZero();
-    assertThat(nextBody()).isEqualTo("{\"orderIds\":[\"o-1\",\"o-2\"],\"wholeCustomer\":true}");
+    assertThat(client.nextBody()).isEqualTo("{\"orderIds\":[\"o-1\",\"o-2\"],\"wholeCustomer\":true}");
     assertThat(Files.readString(client.session)).contains("guest-1");
     assertThat(history).exists();
   }
@@ -130,7 +130,7 @@ class PersonalDataCommandsTest {
 
   @Test
   void an_erased_order_says_so_in_place_of_its_customer() {
-    answer(
+    client.respond(
         """
         {"id":"o-1","status":"COMPLETED","service":"DELIVERY","erased":true,"postcode":null,
         "deliverTo":{"name":"Erased","line1":"Erased","line2":null,"phone":null}}""");
@@ -144,13 +144,5 @@ class PersonalDataCommandsTest {
     String[] args =
         Stream.concat(Stream.of("account", "erase"), Stream.of(options)).toArray(String[]::new);
     return client.run(ClientFixture.url(client.first), typed, args);
-  }
-
-  private void answer(String... bodies) {
-    Stream.of(bodies).forEach(body -> client.first.enqueue(json(200, body).build()));
-  }
-
-  private String nextBody() throws InterruptedException {
-    return client.first.takeRequest().getBody().utf8();
   }
 }

@@ -53,8 +53,8 @@ class RunKitchenCommandsTest {
       })
   void the_cluster_key_replaces_a_login(String command) throws Exception {
     Path key = Files.writeString(folder.resolve("cluster.key"), CLUSTER_KEY);
-    client.first.enqueue(json(200, "{\"items\":[],\"nextCursor\":null}").build());
-    client.first.enqueue(json(200, "{\"portions\":3,\"code\":\"LUCKY-7\"}").build());
+    client.respond("{\"items\":[],\"nextCursor\":null}");
+    client.respond("{\"portions\":3,\"code\":\"LUCKY-7\"}");
     String all = command + " --key k-1 --cluster-key " + key;
     assertThat(client.runFirst(all.split(" ", -1))).isZero();
     client.first.takeRequest();
@@ -90,7 +90,7 @@ class RunKitchenCommandsTest {
       })
   void each_edit_is_one_call_with_a_key(String command, String call, String body) throws Exception {
     client.becomeGuest();
-    client.first.enqueue(json(200, DISH).build());
+    client.respond(DISH);
     assertThat(client.runFirst((command + " --key k-1").split(" ", -1))).isZero();
     var request = client.first.takeRequest();
     assertThat(request.getMethod() + " " + request.getTarget()).isEqualTo(call);
@@ -112,7 +112,7 @@ class RunKitchenCommandsTest {
       })
   void each_setting_is_shown(String command, String path, String answer, String shown)
       throws Exception {
-    client.first.enqueue(json(200, answer.replace('\'', '"')).build());
+    client.respond(answer.replace('\'', '"'));
     assertThat(client.runFirst(command.split(" ", -1))).isZero();
     var request = client.first.takeRequest();
     assertThat(request.getMethod() + " " + request.getTarget())
@@ -125,9 +125,9 @@ class RunKitchenCommandsTest {
   void a_pause_can_be_given_as_a_duration() throws Exception {
     client.becomeGuest();
     Instant before = Instant.now();
-    client.first.enqueue(json(200, "{\"until\":null}").build());
+    client.respond("{\"until\":null}");
     assertThat(client.runFirst("pause", "r-1", "--for", "1h5m")).isZero();
-    String body = client.first.takeRequest().getBody().utf8();
+    String body = client.nextBody();
     assertThat(Instant.parse(Json.read(body, JsonNode.class).path("until").asText()))
         .isBetween(before.plus(Duration.ofMinutes(65)), Instant.now().plus(Duration.ofMinutes(66)));
   }
@@ -166,21 +166,21 @@ class RunKitchenCommandsTest {
 
   @Test
   void favourites_are_added_and_listed() throws Exception {
-    client.first.enqueue(json(200, ApiBodies.ORDERS).build());
-    client.first.enqueue(json(200, "{\"restaurantId\":\"r-1\",\"favourite\":true}").build());
+    client.respond(ApiBodies.ORDERS);
+    client.respond("{\"restaurantId\":\"r-1\",\"favourite\":true}");
     assertThat(client.runFirst("favourite", "add", "r-1", "--key", "k")).isZero();
     client.first.takeRequest();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/favourites/r-1");
-    client.first.enqueue(json(200, "{\"items\":[]}").build());
+    client.respond("{\"items\":[]}");
     assertThat(client.runFirst("favourite", "list")).isZero();
     assertThat(client.out).contains("No favourites yet");
   }
 
   @Test
   void a_reorder_is_priced_first() throws Exception {
-    client.first.enqueue(json(200, GONE).build());
-    client.first.enqueue(json(200, EARLIER).build());
-    client.first.enqueue(json(200, QUOTE).build());
+    client.respond(GONE);
+    client.respond(EARLIER);
+    client.respond(QUOTE);
     assertThat(client.runFirst("reorder", "o-77")).isZero();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/orders/o-77/basket");
     assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/orders/o-77");
@@ -197,8 +197,8 @@ class RunKitchenCommandsTest {
 
   @Test
   void a_reorder_with_missing_dishes_is_placed_only_with_without_missing() throws Exception {
-    client.first.enqueue(json(200, GONE).build());
-    client.first.enqueue(json(200, EARLIER).build());
+    client.respond(GONE);
+    client.respond(EARLIER);
     assertThat(client.runFirst("reorder", "o-77", "--place")).isEqualTo(2);
     assertThat(client.errText).contains("--without-missing");
   }
@@ -244,7 +244,7 @@ class RunKitchenCommandsTest {
         .put("status", "HANDED_OVER")
         .put("at", "2027-01-15T18:00:00.000Z")
         .put("by", "restaurant");
-    client.first.enqueue(json(200, order.toString()).build());
+    client.respond(order.toString());
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.out)
         .contains("Note: Nut allergy", "At the door: Gate 4711", "HANDED_OVER by restaurant");
@@ -253,7 +253,7 @@ class RunKitchenCommandsTest {
   @Test
   void a_courier_reads_the_note_for_the_door_once() {
     ObjectNode order = Json.read(withDoorNote("Gate 4711"), ObjectNode.class);
-    client.first.enqueue(json(200, order.put("note", "Gate 4711").toString()).build());
+    client.respond(order.put("note", "Gate 4711").toString());
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.out).contains("At the door: Gate 4711").containsOnlyOnce("Gate 4711");
   }
@@ -262,7 +262,7 @@ class RunKitchenCommandsTest {
   @ValueSource(booleans = {true, false})
   void an_order_says_if_it_came_by_telephone(boolean byTelephone) {
     ObjectNode order = Json.read(EARLIER, ObjectNode.class).put("byTelephone", byTelephone);
-    client.first.enqueue(json(200, order.toString()).build());
+    client.respond(order.toString());
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.out.contains("Ordered by telephone")).isEqualTo(byTelephone);
   }
@@ -273,8 +273,8 @@ class RunKitchenCommandsTest {
 
   @Test
   void a_reorder_asks_for_an_address_if_the_earlier_order_shows_none() {
-    client.first.enqueue(json(200, BASKET).build());
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(BASKET);
+    client.respond(ApiBodies.ORDER);
     assertThat(client.runFirst("reorder", "o-77", "--place")).isEqualTo(2);
     assertThat(client.errText).contains("--line1");
   }
@@ -285,10 +285,9 @@ class RunKitchenCommandsTest {
   }
 
   private JsonNode reorderedFrom(String earlier, String... options) throws Exception {
-    client.first.enqueue(
-        json(200, BASKET.replace("\"quantity\"", "\"note\":\"No ghee\",\"quantity\"")).build());
-    client.first.enqueue(json(200, earlier).build());
-    client.first.enqueue(json(200, ApiBodies.ORDERS).build());
+    client.respond(BASKET.replace("\"quantity\"", "\"note\":\"No ghee\",\"quantity\""));
+    client.respond(earlier);
+    client.respond(ApiBodies.ORDERS);
     client.first.enqueue(json(201, ApiBodies.ORDER).build());
     Stream<String> command =
         Stream.concat(Stream.of("reorder", "o-77", "--place"), Stream.of(options));
@@ -296,31 +295,6 @@ class RunKitchenCommandsTest {
     for (int n = 0; n < 3; n++) {
       client.first.takeRequest();
     }
-    return Json.read(client.first.takeRequest().getBody().utf8(), JsonNode.class);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "dish add",
-        "dish edit",
-        "dish on",
-        "dish off",
-        "dish list",
-        "dish import",
-        "dish export",
-        "hours",
-        "pause",
-        "resume",
-        "terms",
-        "favourite add",
-        "favourite remove",
-        "favourite list",
-        "reorder"
-      })
-  void help_has_examples_and_fits_80_columns(String command) {
-    assertThat(client.runFirst((command + " --help").split(" ", -1))).isZero();
-    assertThat(client.out).contains("Examples:", "grapevine " + command, "--front-end");
-    assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
+    return Json.read(client.nextBody(), JsonNode.class);
   }
 }

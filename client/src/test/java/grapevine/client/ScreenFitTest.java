@@ -38,7 +38,7 @@ class ScreenFitTest {
   void nothing_is_wider_than_forty_columns(String command, String body) throws Exception {
     client.width = 40;
     String text = (String) ApiBodies.class.getDeclaredField(body.strip()).get(null);
-    client.first.enqueue(json(200, text).build());
+    client.respond(text);
     assertThat(client.runFirst(command.split(" ", -1))).isZero();
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 40, client.out);
     assertThat(client.out).isNotBlank();
@@ -47,11 +47,11 @@ class ScreenFitTest {
   @Test
   void no_color_takes_the_colours_away() {
     client.colour = true;
-    client.first.enqueue(json(200, ApiBodies.MENU).build());
+    client.respond(ApiBodies.MENU);
     client.runFirst("menu", "r-1");
     assertThat(client.out).contains("\u001b[");
     for (String option : List.of("--no-color", "--no-colour")) {
-      client.first.enqueue(json(200, ApiBodies.MENU).build());
+      client.respond(ApiBodies.MENU);
       client.runFirst("menu", "r-1", option);
       assertThat(client.out).contains("Tikka masala").doesNotContain("\u001b");
     }
@@ -69,10 +69,10 @@ class ScreenFitTest {
 
   @Test
   void only_verbose_shows_where_an_order_is_stored() {
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     client.runFirst("show", "o-77");
     assertThat(client.out + client.err).doesNotContain("on disk");
-    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    client.respond(ApiBodies.ORDER);
     client.runFirst("show", "o-77", "--verbose");
     assertThat(client.errText).contains("on disk at 2 replica managers, not yet settled");
   }

@@ -20,7 +20,7 @@ class TakingsPartsTest {
         """
         {"from":"2026-12-01","to":"2026-12-01","orders":2,"totalPence":9139,"tipPence":150,%s\
         "deliveryFeePence":200,"discountPence":500,"services":[],"dishes":[]}""";
-    client.first.enqueue(json(200, takings.formatted(serviceFees)).build());
+    client.respond(takings.formatted(serviceFees));
     assertThat(client.runFirst("takings", "r-1")).isZero();
   }
 

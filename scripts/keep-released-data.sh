@@ -75,7 +75,7 @@ live() {
     grapevine.client.endtoend.KeepReleasedData "http://127.0.0.1:$port" "$data/cluster.key" "$work/sessions" "$kept/people.json"
 }
 
-# Shuts out a front end, which only replica managers know.
+# Revokes a front end's access; only the replica managers record that.
 retire() { # name
   "$release/grapevine" cluster retire "$1" --front-end --url "http://127.0.0.1:$((port + 100))" --cluster-key "$data/cluster.key"
   echo "$1" >"$kept/retired.txt"

@@ -98,7 +98,7 @@ public final class Basket {
   }
 
   /**
-   * Sets a note for whoever delivers, of at most 500 characters. Then only the kitchen gets the
+   * Sets a note for the courier or driver, of at most 500 characters. Then only the kitchen gets the
    * other note.
    */
   public Basket withDoorNote(String note) {

@@ -20,7 +20,7 @@ public final class Dish extends Document {
     return text("category");
   }
 
-  /** The name, for people. */
+  /** The display name. */
   public String name() {
     return text("name");
   }
@@ -48,7 +48,7 @@ public final class Dish extends Document {
       super(json);
     }
 
-    /** The name, for people. */
+    /** The display name. */
     public String name() {
       return text("name");
     }
@@ -80,12 +80,12 @@ public final class Dish extends Document {
       return text("id");
     }
 
-    /** The name, for people. */
+    /** The display name. */
     public String name() {
       return text("name");
     }
 
-    /** What is added to the price of the dish, in pence. */
+    /** The surcharge on the dish's price, in pence. */
     public long pricePence() {
       return number("pricePence");
     }

@@ -111,7 +111,7 @@ public final class Grapevine implements AutoCloseable {
    * Orders what was quoted, at this price. It is safe to call this again with the same quote, such
    * as after {@code OUTCOME_UNKNOWN}: that returns the same order.
    *
-   * @throws GrapevineException with {@code PRICE_CHANGED} if the price is another one now, and with
+   * @throws GrapevineException with {@code PRICE_CHANGED} if the price has changed, and with
    *     {@code NOT_ORDERABLE} if the quote has issues
    */
   public Order place(Quote quote) {
@@ -323,7 +323,7 @@ public final class Grapevine implements AutoCloseable {
         () -> frontEnds.follow(call, event -> watcher.changed(event.toString()), endOf(watcher)));
   }
 
-  /** Gives up the calls that are under way, and ends all subscriptions. The session stays valid. */
+  /** Cancels the calls in progress, and ends all subscriptions. The session stays valid. */
   @Override
   public void close() {
     synchronized (streams) {

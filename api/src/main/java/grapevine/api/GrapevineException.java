@@ -89,12 +89,12 @@ public final class GrapevineException extends RuntimeException {
     return document;
   }
 
-  /** The kind of problem, for people. */
+  /** A short, readable summary of the problem. */
   public String title() {
     return title;
   }
 
-  /** What is wrong in this case, for people. It can be empty. */
+  /** A readable explanation of this occurrence. It can be empty. */
   public String detail() {
     return detail;
   }

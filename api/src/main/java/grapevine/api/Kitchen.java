@@ -51,24 +51,24 @@ public final class Kitchen {
         WatchTarget.later(restaurantId, Grapevine.pagesTo(later)));
   }
 
-  /** Tells the customer that the kitchen will cook the order. */
+  /** Accepts the order. */
   public Order accept(String orderId) {
     return grapevine.command(orderId, "accept", body());
   }
 
-  /** Tells the customer that the kitchen will not cook the order, and why. */
+  /** Rejects the order, with a reason that the customer sees. */
   public Order reject(String orderId, String reason) {
     return grapevine.command(
         orderId, "reject", body().put("reason", Objects.requireNonNull(reason)));
   }
 
-  /** Tells that the kitchen has begun to cook. */
+  /** Marks the order as being prepared. */
   public Order prepare(String orderId) {
     return grapevine.command(orderId, "prepare", body());
   }
 
   /**
-   * Tells the customer that it takes longer.
+   * Changes the time at which the order will be ready.
    *
    * @param readyAt the new time, at most four hours ahead
    */
@@ -76,12 +76,12 @@ public final class Kitchen {
     return grapevine.command(orderId, "delay", body().put("readyAt", readyAt.toString()));
   }
 
-  /** Tells that the food waits for the customer or the courier. */
+  /** Marks the order as ready for the customer or the courier. */
   public Order ready(String orderId) {
     return grapevine.command(orderId, "ready", body());
   }
 
-  /** Tells that the customer has collected the food. */
+  /** Marks the order as collected by the customer. */
   public Order collect(String orderId) {
     return grapevine.command(orderId, "collect", body());
   }

@@ -19,12 +19,12 @@ public final class Order extends Document {
     return text("id");
   }
 
-  /** For people to call out, as in KD 471. Two orders can have the same number. */
+  /** The short order number, such as KD 471. Two orders can have the same number. */
   public String number() {
     return text("number");
   }
 
-  /** Where the order is in its life. */
+  /** The order's status. */
   public OrderStatus status() {
     return OrderStatus.of(text("status"));
   }
@@ -44,7 +44,7 @@ public final class Order extends Document {
     return optionalText("note");
   }
 
-  /** The customer's note for whoever delivers; empty for those who do not need it. */
+  /** The customer's note for the courier or driver; empty for those who do not need it. */
   public Optional<String> doorNote() {
     return optionalText("doorNote").filter(text -> !text.isBlank());
   }
@@ -54,7 +54,7 @@ public final class Order extends Document {
     return number("totalPence");
   }
 
-  /** How the customer pays; empty if that is at the door, in a way that nobody has stated. */
+  /** How the customer pays; empty if payment is at the door and no method was chosen. */
   public Optional<PaymentMethod> paymentMethod() {
     return PaymentMethod.of(at("payment").path("method").asText());
   }
@@ -65,7 +65,7 @@ public final class Order extends Document {
     return at("toCollectPence").asLong(totalPence());
   }
 
-  /** Whether the customer has paid all: online, or at the door of a completed order. */
+  /** Whether the order is paid in full: online, or at the door of a completed order. */
   public boolean isPaid() {
     return isTrue("paid");
   }
@@ -107,7 +107,7 @@ public final class Order extends Document {
       return text("itemId");
     }
 
-    /** The name of the dish, for people. */
+    /** The display name of the dish. */
     public String name() {
       return text("name");
     }

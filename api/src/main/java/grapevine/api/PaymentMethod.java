@@ -14,7 +14,7 @@ public enum PaymentMethod {
   /** By card, on the page at {@link Order#paymentUrl}. */
   ONLINE;
 
-  /** Empty for a way that this release does not know. */
+  /** Empty for a method that this release does not know. */
   static Optional<PaymentMethod> of(String name) {
     return Arrays.stream(values()).filter(method -> method.name().equals(name)).findFirst();
   }

@@ -37,7 +37,7 @@ public final class Quote extends Document {
     return list("issues", Issue::new);
   }
 
-  /** The ways in which it can be paid; empty if the restaurant has stated none. */
+  /** The accepted payment methods; empty if the restaurant has set none. */
   public List<PaymentMethod> paymentMethods() {
     return list("paymentMethods", name -> PaymentMethod.of(name.asText())).stream()
         .flatMap(Optional::stream)
@@ -64,7 +64,7 @@ public final class Quote extends Document {
       return text("code");
     }
 
-    /** What is wrong, for people. */
+    /** A readable description of the issue. */
     public String detail() {
       return text("detail");
     }

@@ -106,7 +106,7 @@ public final class Request {
           path + " has " + count + " values in braces, but " + values.length + " were given");
     }
     HttpUrl url = ANY_FRONT_END.resolve(filled.toString());
-    // Whoever writes //example.com/ means another host, and that never gets the session.
+    // A path such as //example.com/ names a different host, which must never get the session.
     if (!path.startsWith("/") || url == null || !url.host().equals(ANY_FRONT_END.host())) {
       throw new IllegalArgumentException(path + " is not a path such as /v1/notices");
     }

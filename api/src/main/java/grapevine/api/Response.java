@@ -22,7 +22,7 @@ public final class Response {
     return answer.text();
   }
 
-  /** Whether an earlier request with the same key had carried out the write already. */
+  /** Whether an earlier request with the same key had already applied the write. */
   public boolean isReplayed() {
     return answer.replayed();
   }

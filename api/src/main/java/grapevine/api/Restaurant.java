@@ -14,12 +14,12 @@ public final class Restaurant extends Document {
     return text("id");
   }
 
-  /** The name, for people. */
+  /** The display name. */
   public String name() {
     return text("name");
   }
 
-  /** What it cooks, such as {@code burger}. */
+  /** The restaurant's cuisines, such as {@code burger}. */
   public List<String> cuisines() {
     return list("cuisines", JsonNode::asText);
   }
@@ -29,7 +29,7 @@ public final class Restaurant extends Document {
     return isTrue("openNow");
   }
 
-  /** What the dishes of an order must cost at least, in pence. */
+  /** The minimum order value, in pence. */
   public long minimumOrderPence() {
     return number("minimumOrderPence");
   }

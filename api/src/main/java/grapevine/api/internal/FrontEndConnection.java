@@ -131,7 +131,7 @@ final class FrontEndConnection {
   }
 
   /**
-   * OkHttp sends a request again by itself when a connection that it has used before breaks. The
+   * OkHttp sends a request again automatically when a connection that it has used before breaks. The
    * first one may have been carried out, so only a success is certain.
    */
   private static Attempt afterLostSend(Attempt attempt) {

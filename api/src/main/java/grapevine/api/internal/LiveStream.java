@@ -160,7 +160,7 @@ public final class LiveStream implements AutoCloseable {
     while (!isClosed) {
       ServerEvent event = ServerEvent.read(lines);
       if (!event.id().isEmpty()) {
-        // Whoever reads after an event must not get older data than it had.
+        // A read after an event must not return older data than the event.
         session.learnEvent(feed.lastEventId, event.id());
         feed.lastEventId = event.id();
       }

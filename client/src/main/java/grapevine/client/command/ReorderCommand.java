@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
       "  grapevine reorder ORDER --place",
       "  grapevine reorder ORDER --place --line1 \"1 North Road\" --note \"\"",
       "",
-      "Name, address, phone and notes are copied from the earlier order unless you give",
+      "Name, address, phone and notes come from the earlier order unless you give",
       "new ones. --note \"\" leaves the note out.",
       "If a dish is no longer on the menu, --without-missing orders the rest."
     })

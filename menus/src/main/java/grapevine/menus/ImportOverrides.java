@@ -47,6 +47,15 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
     return new ImportOverrides(sheet, chosen);
   }
 
+  /**
+   * Front ends hash this text to recognise a retried import. It must be the same in every release,
+   * so it keeps this record's former name.
+   */
+  @Override
+  public String toString() {
+    return "Corrections[sheet=" + sheet + ", columns=" + columns + "]";
+  }
+
   private static ColumnRole use(String word) {
     return ColumnRole.CHOOSABLE.stream()
         .filter(use -> use.word().equalsIgnoreCase(word))

@@ -44,6 +44,12 @@ class ColumnsTest {
   }
 
   @Test
+  void the_text_of_overrides_that_front_ends_hash_is_that_of_earlier_releases() {
+    assertThat(ImportOverrides.of("Lunch", List.of("diet=none", "name=B")))
+        .hasToString("Corrections[sheet=Lunch, columns={NAME=[B], DIET=[]}]");
+  }
+
+  @Test
   void all_other_columns_are_known_in_the_same_way() {
     MenuImport menu =
         read(

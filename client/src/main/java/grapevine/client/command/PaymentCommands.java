@@ -103,7 +103,7 @@ final class PaymentCommands {
                             .map(typed -> PayOption.method("--take", typed))
                             .distinct()
                             .toList())
-                .map(methods -> JsonCodec.write("methods", methods)),
+                .map(names -> JsonCodec.write("methods", names)),
         PaymentText::ofRestaurant);
   }
 }

@@ -57,7 +57,7 @@ public final class Grapevine implements AutoCloseable {
 
   private final FrontEndFailover frontEnds;
   private final List<LiveStream> streams = new ArrayList<>();
-  private final Set<Search<Order>> searches = ConcurrentHashMap.newKeySet();
+  private final Set<ConditionWatcher<Order>> searches = ConcurrentHashMap.newKeySet();
   private boolean isClosed;
 
   private Grapevine(ConnectionSettings settings) {
@@ -179,7 +179,7 @@ public final class Grapevine implements AutoCloseable {
    */
   public Optional<Order> waitFor(String orderId, Predicate<Order> condition, Duration atMost)
       throws InterruptedException {
-    Search<Order> search = new Search<>(condition, new CompletableFuture<>());
+    ConditionWatcher<Order> search = new ConditionWatcher<>(condition, new CompletableFuture<>());
     Subscription subscription = follow(orderId, search);
     searches.add(search);
     try {
@@ -194,7 +194,8 @@ public final class Grapevine implements AutoCloseable {
     }
   }
 
-  private record Search<T>(Predicate<T> condition, CompletableFuture<T> found)
+  /** Completes a future with the first watched state that meets a condition. */
+  private record ConditionWatcher<T>(Predicate<T> condition, CompletableFuture<T> found)
       implements Watcher<T> {
     @Override
     public void changed(T now) {
@@ -303,7 +304,7 @@ public final class Grapevine implements AutoCloseable {
    */
   public Optional<Response> tryOnce(Request request) {
     if (request.key().isPresent()) {
-      throw new IllegalArgumentException(request + " is a write, whose outcome must be known");
+      throw new IllegalArgumentException(request + " is a write, and tryOnce only sends reads");
     }
     return ask(() -> frontEnds.askQuietly(request.toCall(false))).map(Response::new);
   }

@@ -83,7 +83,7 @@ class ConsoleEndTest {
   private ExitCode run(String... words) {
     PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8);
     Screen screen = new Screen(out, out, 200, false, "\u00a3");
-    Prompt prompt = new Prompt(new Typed(new ArrayDeque<>(List.of(words))), screen);
+    Prompt prompt = new Prompt(new ScriptedInput(new ArrayDeque<>(List.of(words))), screen);
     try (Connection api = client.connect()) {
       return new CourierConsole(api, prompt, screen, Optional.empty()).run();
     }
@@ -94,10 +94,10 @@ class ConsoleEndTest {
   }
 
   /** Waits until the end of live updates is reported, then types these commands or Enter. */
-  private final class Typed implements LineSource {
+  private final class ScriptedInput implements LineSource {
     private final ArrayDeque<String> words;
 
-    Typed(ArrayDeque<String> words) {
+    ScriptedInput(ArrayDeque<String> words) {
       this.words = words;
     }
 
@@ -127,8 +127,8 @@ class ConsoleEndTest {
     }
 
     @Override
-    public LineSource.Typed typedWithin(Duration duration) {
-      return LineSource.Typed.NOTHING;
+    public LineSource.PendingInput typedWithin(Duration duration) {
+      return LineSource.PendingInput.NOTHING;
     }
 
     @Override

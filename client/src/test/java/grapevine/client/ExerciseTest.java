@@ -30,7 +30,7 @@ class ExerciseTest {
          {"name":"rm2","answered":true,"received":true}]}""";
     String one = all.replaceFirst("true,\"received\":true", "false,\"received\":null");
     requireNotYetAndThenSolved(all, one, "exercise", "1", "o-1");
-    assertThat(client.out).contains("rm1 does not answer, but the order is on the disks of rm2.");
+    assertThat(client.out).contains("rm1 is not responding, but the order is on the disks of rm2.");
   }
 
   @Test

@@ -24,7 +24,7 @@ final class MembershipCommands {
   }
 
   void addReplica() throws IOException {
-    requireReplica("a new one cannot join");
+    requireReplica("a new replica manager cannot join");
     for (String name : settings.replicas()) {
       if (!processes.isRunning(name)) {
         throw new LauncherException(

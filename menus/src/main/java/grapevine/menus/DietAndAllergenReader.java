@@ -204,7 +204,7 @@ final class DietAndAllergenReader {
         continue;
       }
       String marked = dietMarks.get(column);
-      Diets.Stated stated = Diets.read(cell, isTags(column) ? Map.of() : letters);
+      Diets.ParsedDiets stated = Diets.read(cell, isTags(column) ? Map.of() : letters);
       if (marked == null) {
         diet.addAll(stated.diets());
         unread(row, column, String.join(", ", stated.unread()));

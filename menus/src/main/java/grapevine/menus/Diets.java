@@ -42,7 +42,7 @@ final class Diets {
  * The diets found in a text.
  * @param unread the entries that match no known diet
  */
-  record Stated(List<String> diets, List<String> unread) {}
+  record ParsedDiets(List<String> diets, List<String> unread) {}
 
   private Diets() {}
 
@@ -53,7 +53,7 @@ final class Diets {
 
   static List<String> read(
       String text, Map<String, String> letters, ImportCollector findings, String where, Integer row) {
-    Stated stated = read(text, letters);
+    ParsedDiets stated = read(text, letters);
     if (!stated.unread().isEmpty() && !stated.unread().equals(List.of("none"))) {
       findings.unused(Kind.VALUE, where + ": " + String.join(", ", stated.unread()), row);
     }
@@ -61,7 +61,7 @@ final class Diets {
   }
 
   /** In the file's order. "Vegan on request" is not vegan, so only whole entries count. */
-  static Stated read(String text, Map<String, String> letters) {
+  static ParsedDiets read(String text, Map<String, String> letters) {
     Set<String> diets = new LinkedHashSet<>();
     List<String> unread = new ArrayList<>();
     String lines = text == null ? "" : text.replace('\n', ',').replace('_', ' ');
@@ -86,7 +86,7 @@ final class Diets {
         }
       }
     }
-    return new Stated(List.copyOf(diets), unread);
+    return new ParsedDiets(List.copyOf(diets), unread);
   }
 
   private static void entry(

@@ -65,7 +65,7 @@ final class GenericJsonReader {
   /**
  * The values that a dish inherits from the JSON objects that enclose it. The heading and currency are null if none of them sets one.
  */
-  private record Inherited(String heading, String currency, boolean isOff) {}
+  private record InheritedValues(String heading, String currency, boolean isOff) {}
 
   private GenericJsonReader(ImportCollector findings) {
     this.findings = findings;
@@ -76,14 +76,14 @@ final class GenericJsonReader {
     GenericJsonReader reader = new GenericJsonReader(findings);
     reader.hasPrices = reader.holdsDishes(tree);
     reader.search(
-        tree, new Inherited(null, reader.hasPrices ? null : Currencies.inFields(tree), false), false);
+        tree, new InheritedValues(null, reader.hasPrices ? null : Currencies.inFields(tree), false), false);
     if (!reader.rows.isEmpty()) {
       reader.rows.add(0, new TableRow(null, List.copyOf(reader.columns.values())));
     }
     return reader.rows;
   }
 
-  private void search(JsonNode node, Inherited around, boolean isInList) {
+  private void search(JsonNode node, InheritedValues around, boolean isInList) {
     if (node.isArray()) {
       boolean isOfDishes = !hasPrices || LenientJson.list(node).stream().anyMatch(this::isDish);
       for (JsonNode member : node) {
@@ -105,7 +105,7 @@ final class GenericJsonReader {
   /**
    * The name of the outermost object is the restaurant's. That of an object in a list is a heading.
    */
-  private void group(JsonNode node, Inherited around, boolean isInList) {
+  private void group(JsonNode node, InheritedValues around, boolean isInList) {
     String title = isInList ? title(node) : null;
     String currency = around.currency;
     for (Map.Entry<String, JsonNode> field : node.properties()) {
@@ -123,7 +123,7 @@ final class GenericJsonReader {
         String heading = title != null ? title : isHolder ? around.heading : field.getKey();
         search(
             node.path(field.getKey()),
-            new Inherited(heading, currency, isOff),
+            new InheritedValues(heading, currency, isOff),
             !isHolder && title == null);
       }
     }
@@ -204,7 +204,7 @@ final class GenericJsonReader {
   /**
    * @param key the name of the field that holds the dish; null in a list
    */
-  private void dish(JsonNode dish, String key, Inherited around) {
+  private void dish(JsonNode dish, String key, InheritedValues around) {
     Map<String, String> cells = new LinkedHashMap<>();
     List<JsonNode> sizes = List.of();
     for (Map.Entry<String, JsonNode> field : dish.properties()) {

@@ -2,7 +2,7 @@ package grapevine.menus;
 
 import grapevine.menus.SkippedRow.Reason;
 import grapevine.menus.ImportReport.Kind;
-import grapevine.menus.ImportReport.Unused;
+import grapevine.menus.ImportReport.UnusedContent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -17,7 +17,7 @@ final class ImportCollector {
 
   private final List<DishAtRow> dishes = new ArrayList<>();
   private final List<SkippedRow> left = new ArrayList<>();
-  private final Set<Unused> unused = new LinkedHashSet<>();
+  private final Set<UnusedContent> unused = new LinkedHashSet<>();
   private int choices;
   private String form;
   private String sheet;
@@ -68,7 +68,7 @@ final class ImportCollector {
 
   void unused(Kind kind, String name, Integer row) {
     ImportLimits.atMost(ImportLimits.CELLS, unused.size());
-    unused.add(new Unused(kind, name == null ? "no name" : MenuTextCleaner.shown(name), row));
+    unused.add(new UnusedContent(kind, name == null ? "no name" : MenuTextCleaner.shown(name), row));
   }
 
   /** Only the file's own words are cut short, so that the reason and the advice stay whole. */
@@ -77,7 +77,7 @@ final class ImportCollector {
     String text =
         "%s: \"%s\" was not imported as allergen information, because %s. Correct the file, or edit the dish after the import. Other warnings belong in its description."
             .formatted(MenuTextCleaner.shown(where), MenuTextCleaner.shown(cell), why);
-    unused.add(new Unused(Kind.VALUE, text, row));
+    unused.add(new UnusedContent(Kind.VALUE, text, row));
   }
 
   void unused(TableRow row) {
@@ -95,10 +95,10 @@ final class ImportCollector {
     }
     dishes.sort(Comparator.comparingInt(DishAtRow::row));
     left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));
-    List<Unused> named =
+    List<UnusedContent> named =
         unused.stream()
             .sorted(
-                Comparator.comparing(Unused::kind)
+                Comparator.comparing(UnusedContent::kind)
                     .thenComparingInt(one -> one.row() == null ? 0 : one.row()))
             .limit(ImportLimits.UNUSED)
             .toList();

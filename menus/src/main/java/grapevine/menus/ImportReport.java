@@ -13,7 +13,7 @@ public record ImportReport(
     String sheet,
     List<String> sheets,
     List<Column> columns,
-    List<Unused> unused,
+    List<UnusedContent> unused,
     int moreUnused) {
   /**
    * A column of a table, or a field of a plain list in JSON.
@@ -30,7 +30,7 @@ public record ImportReport(
  * A part of a menu file that the import ignored.
  * @param row the spreadsheet row number, or null
  */
-  public record Unused(Kind kind, String name, Integer row) {}
+  public record UnusedContent(Kind kind, String name, Integer row) {}
 
   /**
  * The kinds of content that a menu import can ignore.

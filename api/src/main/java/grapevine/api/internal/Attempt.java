@@ -24,8 +24,8 @@ sealed interface Attempt {
   /**
  * The attempt is known to have changed nothing, so the call can be retried at a different front end.
  */
-  record NotTaken(Problem problem, Duration retryAfter) implements Failed {}
+  record NotApplied(Problem problem, Duration retryAfter) implements Failed {}
 
   /** The connection was lost during a write, which may or may not have been carried out. */
-  record Lost(Problem problem) implements Failed {}
+  record OutcomeUnknown(Problem problem) implements Failed {}
 }

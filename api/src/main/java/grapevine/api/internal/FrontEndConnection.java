@@ -125,8 +125,8 @@ final class FrontEndConnection {
           Problem.madeHere(
               Problem.UNREACHABLE, "No answer", "%s: %s".formatted(frontEnd, reason(e)));
       return sends.get() > 0 && call.writes()
-          ? new Attempt.Lost(problem)
-          : new Attempt.NotTaken(problem, null);
+          ? new Attempt.OutcomeUnknown(problem)
+          : new Attempt.NotApplied(problem, null);
     }
   }
 
@@ -135,7 +135,7 @@ final class FrontEndConnection {
    * first one may have been carried out, so only a success is certain.
    */
   private static Attempt afterLostSend(Attempt attempt) {
-    return attempt instanceof Attempt.Failed failed ? new Attempt.Lost(failed.problem()) : attempt;
+    return attempt instanceof Attempt.Failed failed ? new Attempt.OutcomeUnknown(failed.problem()) : attempt;
   }
 
   /**
@@ -237,8 +237,8 @@ final class FrontEndConnection {
     if (json == null || status < 200 || (status >= 300 && status < 400)) {
       Problem foreign = notFromFrontEnd(frontEnd, status);
       return call.writes() && (status < 300 || status >= 500)
-          ? new Attempt.Lost(foreign)
-          : new Attempt.NotTaken(foreign, null);
+          ? new Attempt.OutcomeUnknown(foreign)
+          : new Attempt.NotApplied(foreign, null);
     }
     if (status < 300) {
       boolean replayed = "true".equals(response.header("Idempotent-Replayed"));
@@ -247,10 +247,10 @@ final class FrontEndConnection {
     Problem problem = Problem.ofDocument(status, json, text);
     boolean mayRetrySoon = status == 429 && !problem.code().equals(Problem.TOO_MANY_ATTEMPTS);
     if (status == 503 || mayRetrySoon) {
-      return new Attempt.NotTaken(problem, retryAfter(response));
+      return new Attempt.NotApplied(problem, retryAfter(response));
     }
     if (status >= 500) {
-      return call.writes() ? new Attempt.Lost(problem) : new Attempt.NotTaken(problem, null);
+      return call.writes() ? new Attempt.OutcomeUnknown(problem) : new Attempt.NotApplied(problem, null);
     }
     return new Attempt.Refused(problem);
   }

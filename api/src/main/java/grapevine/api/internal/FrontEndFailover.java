@@ -154,10 +154,10 @@ public final class FrontEndFailover implements AutoCloseable {
         if (attempt instanceof Attempt.Refused refused) {
           throw failure(refused.problem(), call, lost);
         }
-        if (attempt instanceof Attempt.NotTaken notTaken && notTaken.retryAfter() != null) {
+        if (attempt instanceof Attempt.NotApplied notTaken && notTaken.retryAfter() != null) {
           retryAfter = notTaken.retryAfter();
         }
-        lost |= attempt instanceof Attempt.Lost;
+        lost |= attempt instanceof Attempt.OutcomeUnknown;
         last = ((Attempt.Failed) attempt).problem();
         goToNext(at, last, i + 1 < urls.size());
       }

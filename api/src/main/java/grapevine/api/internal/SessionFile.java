@@ -3,7 +3,7 @@ package grapevine.api.internal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.StoredSessions.Stored;
+import grapevine.api.internal.StoredSessions.ClusterSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ public final class SessionFile extends CurrentSession {
     StoredSessions kept = readAll(true);
     this.isForeign =
         !frontEnds.isEmpty() && !kept.all().isEmpty() && kept.at(this.frontEnds).isEmpty();
-    Session session = mine(kept).map(Stored::session).orElse(Session.EMPTY);
+    Session session = mine(kept).map(ClusterSession::session).orElse(Session.EMPTY);
     super.replace(session);
     this.tokenLastSeenInFile = session.causalToken();
     this.loginLastSeenInFile = session.login();
@@ -97,7 +97,7 @@ public final class SessionFile extends CurrentSession {
   private void save(Session next) {
     try {
       StoredSessions kept = readAll(false);
-      write(kept, merged(next, mine(kept).map(Stored::session).orElse(Session.EMPTY)));
+      write(kept, merged(next, mine(kept).map(ClusterSession::session).orElse(Session.EMPTY)));
     } catch (IOException | UnsupportedOperationException e) {
       if (!hasWarnedUnwritable) {
         hasWarnedUnwritable = true;
@@ -137,8 +137,8 @@ public final class SessionFile extends CurrentSession {
   }
 
   /** The session of this cluster, or the last one of any, unless that belongs to another. */
-  private Optional<Stored> mine(StoredSessions kept) {
-    Optional<Stored> here = kept.at(frontEnds);
+  private Optional<ClusterSession> mine(StoredSessions kept) {
+    Optional<ClusterSession> here = kept.at(frontEnds);
     return here.isPresent() || isNew ? here : kept.all().stream().findFirst();
   }
 
@@ -172,10 +172,10 @@ public final class SessionFile extends CurrentSession {
           folder,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
-    Optional<Stored> before = mine(kept);
+    Optional<ClusterSession> before = mine(kept);
     Set<String> accepting = new LinkedHashSet<>(frontEnds);
     before.ifPresent(mine -> accepting.addAll(mine.frontEnds()));
-    ObjectNode json = kept.with(new Stored(next, accepting), before).json();
+    ObjectNode json = kept.with(new ClusterSession(next, accepting), before).json();
     Path fresh =
         Files.createTempFile(
             folder,

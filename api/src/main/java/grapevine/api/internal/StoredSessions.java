@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * The contents of a session file: at most one session for each cluster. The most recently used session comes first, because earlier releases read only that position.
  */
-record StoredSessions(List<Stored> all) {
+record StoredSessions(List<ClusterSession> all) {
   static final StoredSessions NONE = new StoredSessions(List.of());
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final int CLUSTERS_MAX = 16;
@@ -21,35 +21,35 @@ record StoredSessions(List<Stored> all) {
  * The saved session for one cluster.
  * @param frontEnds the front ends that have accepted the session; empty if an earlier release saved it
  */
-  record Stored(Session session, Set<String> frontEnds) {
+  record ClusterSession(Session session, Set<String> frontEnds) {
     private boolean isAtAny(Set<String> asked) {
       return frontEnds.stream().anyMatch(asked::contains);
     }
   }
 
   /** The session for these front ends. */
-  Optional<Stored> at(Set<String> frontEnds) {
+  Optional<ClusterSession> at(Set<String> frontEnds) {
     return all.stream().filter(kept -> kept.isAtAny(frontEnds)).findFirst();
   }
 
   /** Puts a session first, in place of the one that it was made from. */
-  StoredSessions with(Stored newest, Optional<Stored> replaced) {
-    List<Stored> next = new ArrayList<>(all);
+  StoredSessions with(ClusterSession newest, Optional<ClusterSession> replaced) {
+    List<ClusterSession> next = new ArrayList<>(all);
     replaced.ifPresent(next::remove);
     next.add(0, newest);
     return new StoredSessions(List.copyOf(next.subList(0, Math.min(CLUSTERS_MAX, next.size()))));
   }
 
   static StoredSessions of(JsonNode file) {
-    List<Stored> kept = new ArrayList<>(List.of(kept(file)));
+    List<ClusterSession> kept = new ArrayList<>(List.of(kept(file)));
     file.path("others").forEach(other -> kept.add(kept(other)));
     return new StoredSessions(List.copyOf(kept));
   }
 
-  private static Stored kept(JsonNode json) {
+  private static ClusterSession kept(JsonNode json) {
     Set<String> frontEnds = new LinkedHashSet<>();
     json.path("frontEnds").forEach(url -> frontEnds.add(url.asText()));
-    return new Stored(
+    return new ClusterSession(
         new Session(
             headerSafe(json, "guest"), headerSafe(json, "causalToken"), headerSafe(json, "login")),
         frontEnds);
@@ -69,7 +69,7 @@ record StoredSessions(List<Stored> all) {
     return file;
   }
 
-  private static void write(Stored kept, ObjectNode json) {
+  private static void write(ClusterSession kept, ObjectNode json) {
     Session session = kept.session;
     json.put("guest", session.guest()).put("causalToken", session.causalToken());
     json.put("login", session.login());

@@ -68,7 +68,7 @@ final class WatchedList {
         return i + 1;
       }
     }
-    throw new ProtocolException(watch.name() + " has no order " + id);
+    throw new ProtocolException(watch.name() + " does not contain the order " + id);
   }
 
   private void show() {

@@ -46,7 +46,7 @@ class DeadConnectionTest {
         stream.close();
       }
       assertThat(connection.attempt(server.url("/"), Call.get("/silent")))
-          .isInstanceOf(Attempt.NotTaken.class);
+          .isInstanceOf(Attempt.NotApplied.class);
       assertThat(connection.attempt(server.url("/"), Call.get("/read")))
           .isInstanceOf(Attempt.Answered.class);
       assertThat(answers.byPath.get("/read")).isNotEqualTo(answers.byPath.get("/stream"));

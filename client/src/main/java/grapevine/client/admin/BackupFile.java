@@ -50,7 +50,7 @@ public final class BackupFile {
               tls, Stream.concat(Stream.of(replicaManager), others.stream()).distinct().toList());
       photos.appendTo(part, photoProgress);
       if (!isReplacing && Files.exists(file)) {
-        throw new FileAlreadyExistsException(file + " was created by another program meanwhile");
+        throw new FileAlreadyExistsException(file + " was created by a different program during the backup");
       }
       putInPlace(part, file);
       return new Contents(Files.size(file), photos.saved(), photos.lacking());

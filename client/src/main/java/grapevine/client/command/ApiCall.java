@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.command.JsonOption.Text;
+import grapevine.client.command.JsonOption.TextFormatter;
 import grapevine.client.json.ApiResponse;
 import grapevine.client.request.Connection;
 import java.util.function.Function;
@@ -18,17 +18,17 @@ class ApiCall extends CommandContext {
     return json.isOn();
   }
 
-  final void read(Request request, Text text) {
+  final void read(Request request, TextFormatter text) {
     run(api -> api.send(request), text);
   }
 
   /** For a command that needs more than one request, or may be refused while it makes one. */
-  final ApiResponse run(Function<Connection, ApiResponse> ask, Text text) {
+  final ApiResponse run(Function<Connection, ApiResponse> ask, TextFormatter text) {
     return runAndAskMore(ask, api -> text);
   }
 
   /** The same for a text that needs further requests. With --json they are not sent. */
-  final ApiResponse runAndAskMore(Function<Connection, ApiResponse> ask, Function<Connection, Text> text) {
+  final ApiResponse runAndAskMore(Function<Connection, ApiResponse> ask, Function<Connection, TextFormatter> text) {
     try (Connection api = connection.connect(terminal())) {
       return json.print(screen(), () -> ask.apply(api), text.apply(api));
     }

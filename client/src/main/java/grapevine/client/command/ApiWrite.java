@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.command.JsonOption.Text;
+import grapevine.client.command.JsonOption.TextFormatter;
 import grapevine.client.json.ApiResponse;
 import java.util.List;
 import java.util.function.Function;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 class ApiWrite extends ApiCall {
   @Mixin private IdempotencyKeyOption key;
 
-  final void write(Request request, Text text) {
+  final void write(Request request, TextFormatter text) {
     run(api -> api.send(request.withKey(announceKey())), text);
   }
 

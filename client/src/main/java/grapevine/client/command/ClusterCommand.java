@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
  */
 final class ClusterCommand {
 
-  private record Retired(long cut) {}
+  private record RetireResponse(long cut) {}
 
   private ClusterCommand() {}
 
@@ -68,8 +68,8 @@ final class ClusterCommand {
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.") String name,
       @Option(names = "--front-end", description = "NAME is a front end that joined by invitation.")
           boolean isFrontEnd) {
-    record Retire(String name, Boolean frontEnd) {}
-    String json = JsonCodec.write(new Retire(name, isFrontEnd ? true : null));
+    record RetireRequest(String name, Boolean frontEnd) {}
+    String json = JsonCodec.write(new RetireRequest(name, isFrontEnd ? true : null));
     call.run(
         admin -> admin.send(call.url(), "POST", "/admin/retire", json),
         (screen, answer) -> {
@@ -79,7 +79,7 @@ final class ClusterCommand {
           }
           return List.of(
               "Retired %s; the cluster keeps its records up to number %d"
-                  .formatted(name, answer.as(Retired.class).cut()));
+                  .formatted(name, answer.as(RetireResponse.class).cut()));
         });
   }
 

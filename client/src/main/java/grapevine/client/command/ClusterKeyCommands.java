@@ -102,8 +102,8 @@ final class ClusterKeyCommands {
     try {
       ProcessCredentials key = CertificateClient.first(address(url), String.join("", code));
       key.write(file);
-      record Accepted(String process, String file) {}
-      String document = JsonCodec.write(new Accepted(key.process(), file.toString()));
+      record AcceptedInvitation(String process, String file) {}
+      String document = JsonCodec.write(new AcceptedInvitation(key.process(), file.toString()));
       user.screen().line(json ? document : file + " is the " + key);
     } catch (CertificateClient.Refused e) {
       throw new GrapevineException(

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** The options for name, address and note, for every command that places an order. */
 final class DeliverToOptions {
-  @Option(names = "--name", paramLabel = "NAME", description = "Who gets the order.")
+  @Option(names = "--name", paramLabel = "NAME", description = "The recipient's name.")
   private String name;
 
   @Option(names = "--line1", paramLabel = "TEXT", description = "House number and street.")

@@ -85,7 +85,7 @@ final class DeliveryCommands {
       footer = {"  grapevine claim ORDER", "  grapevine claim ORDER --key KEY"})
   static void claim(@Mixin OrderArgument order, @Mixin ApiWrite call) {
     call.confirm(
-        Requests.move(order.id(), "claim", Requests.Move.PLAIN),
+        Requests.move(order.id(), "claim", Requests.StatusChange.PLAIN),
         answer -> "Claimed: " + answer.as(Order.class).id());
   }
 
@@ -95,7 +95,7 @@ final class DeliveryCommands {
       footer = {"  grapevine release ORDER", "  grapevine release ORDER --key KEY"})
   static void release(@Mixin OrderArgument order, @Mixin ApiWrite call) {
     call.confirm(
-        Requests.move(order.id(), "release", Requests.Move.PLAIN),
+        Requests.move(order.id(), "release", Requests.StatusChange.PLAIN),
         answer -> "Released: " + answer.as(Order.class).id());
   }
 }

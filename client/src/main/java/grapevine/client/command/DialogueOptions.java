@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
  * The options of an interactive command, which needs a terminal or answers from a pipe.
  */
 final class DialogueOptions extends CommandContext {
-  interface Dialogue {
+  interface InteractiveCommand {
     ExitCode run(Connection api, Prompt prompt, Screen screen);
   }
 
@@ -20,7 +20,7 @@ final class DialogueOptions extends CommandContext {
   /**
    * @param inScripts the command that does the same without questions, for the error message
    */
-  int talk(String inScripts, Dialogue dialogue) {
+  int talk(String inScripts, InteractiveCommand dialogue) {
     try (Connection api = connection.connect(terminal())) {
       LineSource input = terminal().input().get();
       if (!terminal().inputIsTerminal() && input.isAtEnd()) {

@@ -33,7 +33,7 @@ final class DishCommand {
   }
 
   /** The options that describe a dish, for add and edit. */
-  static final class Details {
+  static final class DishOptions {
 
     @Option(names = "--description", paramLabel = "TEXT", description = "Description of the dish.")
     private String description;
@@ -80,7 +80,7 @@ final class DishCommand {
     /**
  * The request body for adding or editing a dish. A null field is left unchanged.
  */
-    private record Body(
+    private record DishRequest(
         String name,
         String category,
         Long pricePence,
@@ -96,7 +96,7 @@ final class DishCommand {
         throw new UsageException("give --allergens or --no-allergens, not both");
       }
       return JsonCodec.write(
-          new Body(
+          new DishRequest(
               name,
               category,
               pricePence,
@@ -130,7 +130,7 @@ final class DishCommand {
   static void add(
       @Mixin RestaurantArgument restaurant,
       @Parameters(index = "1", paramLabel = "NAME", description = "The dish's name.") String name,
-      @Mixin Details details,
+      @Mixin DishOptions details,
       @Mixin ApiWrite call) {
     call.write(
         Request.post("/v1/restaurants/{id}/menu/items", restaurant.id())
@@ -149,7 +149,7 @@ final class DishCommand {
   static void edit(
       @Mixin DishArguments dish,
       @Option(names = "--name", paramLabel = "TEXT", description = "New name.") String name,
-      @Mixin Details details,
+      @Mixin DishOptions details,
       @Option(names = "--on-menu", description = "Put it back on the menu.") boolean onMenu,
       @Option(names = "--off-menu", description = "Take it off the menu.") boolean offMenu,
       @Mixin ApiWrite call) {

@@ -14,7 +14,7 @@ final class JsonOption {
   /**
  * Formats a response as lines of text.
  */
-  interface Text {
+  interface TextFormatter {
     List<String> of(Screen screen, ApiResponse answer);
   }
 
@@ -26,7 +26,7 @@ final class JsonOption {
   }
 
   /** Prints the answer. A failure is thrown again, so that the caller can explain it on stderr. */
-  ApiResponse print(Screen screen, Supplier<ApiResponse> ask, Text text) {
+  ApiResponse print(Screen screen, Supplier<ApiResponse> ask, TextFormatter text) {
     try {
       ApiResponse answer = ask.get();
       if (json) {

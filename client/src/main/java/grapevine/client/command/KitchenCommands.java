@@ -141,7 +141,7 @@ final class KitchenCommands {
               paramLabel = "LINE=LEFT",
               description = "An order line, counted from 1, and its new quantity.")
           Map<Integer, Integer> left,
-      @Option(names = "--reason", paramLabel = "TEXT", description = "The customer sees it.")
+      @Option(names = "--reason", paramLabel = "TEXT", description = "The reason; the customer sees it.")
           String reason,
       @Mixin ApiWrite call) {
     if (left.keySet().stream().anyMatch(line -> line < 1)) {

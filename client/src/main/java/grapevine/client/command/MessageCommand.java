@@ -39,7 +39,7 @@ final class MessageCommand {
         "  grapevine message send --couriers \"Mind the ice\""
       })
   static void send(
-      @ArgGroup(multiplicity = "1") Receiver receiver,
+      @ArgGroup(multiplicity = "1") RecipientOptions receiver,
       @Parameters(paramLabel = "TEXT", description = "At most 1000 characters.") String text,
       @Mixin ApiWrite call) {
     call.write(
@@ -50,7 +50,7 @@ final class MessageCommand {
   /**
  * The options that choose a message's recipient. Exactly one must be given.
  */
-  static final class Receiver {
+  static final class RecipientOptions {
     @Option(names = "--order", paramLabel = "ORDER", description = "Everyone involved in an order.")
     private String order;
 

@@ -110,10 +110,10 @@ final class OrderCommands {
       footer = {"  grapevine cancel ORDER", "  grapevine cancel ORDER --reason \"wrong address\""})
   static void cancel(
       @Mixin OrderArgument order,
-      @Option(names = "--reason", paramLabel = "TEXT", description = "Why you cancel it.")
+      @Option(names = "--reason", paramLabel = "TEXT", description = "The reason for cancelling.")
           String reason,
       @Mixin ApiWrite call) {
-    Request request = Requests.move(order.id(), "cancel", new Requests.Move(null, reason));
+    Request request = Requests.move(order.id(), "cancel", new Requests.StatusChange(null, reason));
     call.write(request, OrderText::answered);
   }
 

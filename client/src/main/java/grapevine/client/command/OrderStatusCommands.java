@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.client.request.Requests;
-import grapevine.client.request.Requests.Move;
+import grapevine.client.request.Requests.StatusChange;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.RelativeTime;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class OrderStatusCommands {
               description = "Time until it is ready: 25m.")
           String readyIn,
       @Mixin ApiWrite call) {
-    move(call, order, readyIn == null ? Move.PLAIN : readyIn(readyIn));
+    move(call, order, readyIn == null ? StatusChange.PLAIN : readyIn(readyIn));
   }
 
   @Command(
@@ -58,7 +58,7 @@ final class OrderStatusCommands {
       @Option(names = "--reason", paramLabel = "TEXT", required = true, description = REASON)
           String reason,
       @Mixin ApiWrite call) {
-    move(call, order, new Move(null, reason));
+    move(call, order, new StatusChange(null, reason));
   }
 
   @Command(
@@ -70,7 +70,7 @@ final class OrderStatusCommands {
       @Option(names = "--reason", paramLabel = "TEXT", required = true, description = REASON)
           String reason,
       @Mixin ApiWrite call) {
-    move(call, order, new Move(null, reason));
+    move(call, order, new StatusChange(null, reason));
   }
 
   @Command(
@@ -78,7 +78,7 @@ final class OrderStatusCommands {
       description = "Mark an order as being prepared.",
       footer = "  grapevine prepare ORDER")
   static void prepare(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
-    move(call, order, Move.PLAIN);
+    move(call, order, StatusChange.PLAIN);
   }
 
   @Command(
@@ -86,7 +86,7 @@ final class OrderStatusCommands {
       description = "Mark an order as ready to be picked up.",
       footer = "  grapevine ready ORDER")
   static void ready(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
-    move(call, order, Move.PLAIN);
+    move(call, order, StatusChange.PLAIN);
   }
 
   @Command(
@@ -94,7 +94,7 @@ final class OrderStatusCommands {
       description = "Mark an order as collected by the customer.",
       footer = "  grapevine collect ORDER")
   static void collect(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
-    move(call, order, Move.PLAIN);
+    move(call, order, StatusChange.PLAIN);
   }
 
   @Command(
@@ -102,7 +102,7 @@ final class OrderStatusCommands {
       description = "Mark a delivery that you claimed as on its way.",
       footer = "  grapevine pick-up ORDER")
   static void pickUp(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
-    move(call, order, Move.PLAIN);
+    move(call, order, StatusChange.PLAIN);
   }
 
   @Command(
@@ -110,18 +110,18 @@ final class OrderStatusCommands {
       description = "Mark an order as delivered.",
       footer = "  grapevine deliver ORDER")
   static void deliver(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
-    move(call, order, Move.PLAIN);
+    move(call, order, StatusChange.PLAIN);
   }
 
-  private static Move readyIn(String time) {
+  private static StatusChange readyIn(String time) {
     Instant at =
         RelativeTime.instant(time, Duration.ofDays(1), Instant.now())
             .orElseThrow(() -> new UsageException("--ready-in must be a time like 25m or 1h10m"));
-    return new Move(at.toString(), null);
+    return new StatusChange(at.toString(), null);
   }
 
   /** The name of the command is the API's word for the change. */
-  private static void move(ApiWrite call, OpenOrderArgument order, Move body) {
+  private static void move(ApiWrite call, OpenOrderArgument order, StatusChange body) {
     call.run(
         api ->
             api.send(

@@ -17,7 +17,7 @@ final class PasswordOptions {
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "The password is its first line. Default: $" + VARIABLE + ", else a prompt.")
+      description = "Read the password from the first line of FILE. Default: $" + VARIABLE + ", else a prompt.")
   private Path file;
 
   boolean hasFile() {

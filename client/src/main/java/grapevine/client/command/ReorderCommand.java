@@ -102,7 +102,7 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     }
   }
 
-  private void printMissing(Reorder.Missing dish) {
+  private void printMissing(Reorder.MissingDish dish) {
     String choice = dish.choice().isEmpty() ? "" : " with " + dish.choice();
     screen().notice("No longer on the menu: " + dish.name() + choice);
   }

@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.admin.ReplicaAdmin;
-import grapevine.client.command.JsonOption.Text;
+import grapevine.client.command.JsonOption.TextFormatter;
 import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Members;
 import grapevine.common.HostPort;
@@ -52,7 +52,7 @@ final class ReplicaCallOptions extends CommandContext {
                     "'" + url + "' is not a valid URL: give one such as http://127.0.0.1:8180"));
   }
 
-  void run(Function<ReplicaAdmin, ApiResponse> ask, Text text) {
+  void run(Function<ReplicaAdmin, ApiResponse> ask, TextFormatter text) {
     ReplicaAdmin admin = new ReplicaAdmin(ClusterTls.ofOperator(clusterKey.read()), TIMEOUT);
     json.print(screen(), () -> ask.apply(admin), text);
   }

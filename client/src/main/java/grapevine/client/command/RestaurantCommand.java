@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 final class RestaurantCommand {
   private static final String HIDDEN = "Hidden: customers cannot find this restaurant or order from it.";
 
-  private record Listed(boolean listed) {}
+  private record ListingStatus(boolean listed) {}
 
   private RestaurantCommand() {}
 
@@ -52,7 +52,7 @@ final class RestaurantCommand {
   /** Only its owner may ask. A hidden restaurant is never open, so open ones are not asked for. */
   private static boolean isHidden(Connection api, String id, Restaurant restaurant) {
     return !restaurant.openNow()
-        && !api.send(Requests.setting(id, "listed")).as(Listed.class).listed();
+        && !api.send(Requests.setting(id, "listed")).as(ListingStatus.class).listed();
   }
 
   @Command(
@@ -155,7 +155,7 @@ final class RestaurantCommand {
     call.write(
         Requests.changeSetting(id, "listed", JsonCodec.write("listed", isListed)),
         (screen, answer) ->
-            answer.as(Listed.class).listed()
+            answer.as(ListingStatus.class).listed()
                 ? List.of(screen.good("Listed: customers can find this restaurant."))
                 : AffectedOrdersText.below(List.of(screen.bad(HIDDEN)), screen, answer));
   }

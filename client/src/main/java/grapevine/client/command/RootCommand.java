@@ -44,72 +44,72 @@ import picocli.CommandLine.ScopeType;
     })
 public final class RootCommand implements Runnable {
   /** In the order of the help. */
-  private static final List<Entry> COMMANDS =
+  private static final List<CommandEntry> COMMANDS =
       List.of(
-          new Entry(OrderCommands.class, "order"),
-          new Entry(SearchCommands.class, "restaurants"),
-          new Entry(SearchCommands.class, "postcode"),
-          new Entry(SearchCommands.class, "menu"),
-          new Entry(OrderCommands.class, "quote"),
-          new Entry(OrderCommands.class, "place"),
-          new Entry(PaymentCommands.class, "pay"),
-          new Entry(OrderCommands.class, "orders"),
-          new Entry(OrderCommands.class, "show"),
-          new Entry(OrderCommands.class, "cancel"),
-          new Entry(ReorderCommand.class, "reorder"),
-          new Entry(FavouriteCommand.class, "favourite").with("add", "remove", "list"),
-          new Entry(AccountCommand.class, "name"),
-          new Entry(DeliveryCommands.class, "claim"),
-          new Entry(DeliveryCommands.class, "release"),
-          new Entry(OrderLimitCommands.class, "stock"),
-          new Entry(OrderLimitCommands.class, "slots"),
-          new Entry(RestaurantCommand.class, "restaurant")
+          new CommandEntry(OrderCommands.class, "order"),
+          new CommandEntry(SearchCommands.class, "restaurants"),
+          new CommandEntry(SearchCommands.class, "postcode"),
+          new CommandEntry(SearchCommands.class, "menu"),
+          new CommandEntry(OrderCommands.class, "quote"),
+          new CommandEntry(OrderCommands.class, "place"),
+          new CommandEntry(PaymentCommands.class, "pay"),
+          new CommandEntry(OrderCommands.class, "orders"),
+          new CommandEntry(OrderCommands.class, "show"),
+          new CommandEntry(OrderCommands.class, "cancel"),
+          new CommandEntry(ReorderCommand.class, "reorder"),
+          new CommandEntry(FavouriteCommand.class, "favourite").with("add", "remove", "list"),
+          new CommandEntry(AccountCommand.class, "name"),
+          new CommandEntry(DeliveryCommands.class, "claim"),
+          new CommandEntry(DeliveryCommands.class, "release"),
+          new CommandEntry(OrderLimitCommands.class, "stock"),
+          new CommandEntry(OrderLimitCommands.class, "slots"),
+          new CommandEntry(RestaurantCommand.class, "restaurant")
               .with("add", "edit", "list", "show", "hide", "unhide"),
-          new Entry(DishCommand.class, "dish")
+          new CommandEntry(DishCommand.class, "dish")
               .with("add", "edit", "on", "off", "list")
               .with(MenuFileCommands.class, "import", "export"),
-          new Entry(HoursCommand.class, "hours"),
-          new Entry(OrderLimitCommands.class, "pause"),
-          new Entry(OrderLimitCommands.class, "resume"),
-          new Entry(TermsCommand.class, "terms"),
-          new Entry(PaymentCommands.class, "payments"),
-          new Entry(OrderLimitCommands.class, "voucher"),
-          new Entry(AccountCommand.class, "account")
+          new CommandEntry(HoursCommand.class, "hours"),
+          new CommandEntry(OrderLimitCommands.class, "pause"),
+          new CommandEntry(OrderLimitCommands.class, "resume"),
+          new CommandEntry(TermsCommand.class, "terms"),
+          new CommandEntry(PaymentCommands.class, "payments"),
+          new CommandEntry(OrderLimitCommands.class, "voucher"),
+          new CommandEntry(AccountCommand.class, "account")
               .with("create", "list", "delete", "own")
               .with(PersonalDataCommands.class, "export", "erase", "erasure"),
-          new Entry(AccountCommand.class, "login"),
-          new Entry(AccountCommand.class, "logout"),
-          new Entry(AccountCommand.class, "whoami"),
-          new Entry(KitchenCommands.class, "kitchen"),
-          new Entry(DeliveryCommands.class, "courier"),
-          new Entry(KitchenCommands.class, "inbox"),
-          new Entry(KitchenCommands.class, "takings"),
-          new Entry(PaymentCommands.class, "refund"),
-          new Entry(OrderStatusCommands.class, "accept"),
-          new Entry(OrderStatusCommands.class, "reject"),
-          new Entry(OrderStatusCommands.class, "prepare"),
-          new Entry(OrderStatusCommands.class, "delay"),
-          new Entry(KitchenCommands.class, "shorten"),
-          new Entry(OrderStatusCommands.class, "ready"),
-          new Entry(OrderStatusCommands.class, "collect"),
-          new Entry(DeliveryCommands.class, "deliveries"),
-          new Entry(OrderStatusCommands.class, "pick-up"),
-          new Entry(OrderStatusCommands.class, "deliver"),
-          new Entry(OrderStatusCommands.class, "fail"),
-          new Entry(MessageCommand.class, "message").with("send", "list", "read"),
-          new Entry(NoticeCommand.class, "notice").with("post", "list"),
-          new Entry(OrderCommands.class, "review"),
-          new Entry(OrderCommands.class, "reviews"),
-          new Entry(ApiCommand.class, "api"),
-          new Entry(ClusterCommand.class, "cluster")
+          new CommandEntry(AccountCommand.class, "login"),
+          new CommandEntry(AccountCommand.class, "logout"),
+          new CommandEntry(AccountCommand.class, "whoami"),
+          new CommandEntry(KitchenCommands.class, "kitchen"),
+          new CommandEntry(DeliveryCommands.class, "courier"),
+          new CommandEntry(KitchenCommands.class, "inbox"),
+          new CommandEntry(KitchenCommands.class, "takings"),
+          new CommandEntry(PaymentCommands.class, "refund"),
+          new CommandEntry(OrderStatusCommands.class, "accept"),
+          new CommandEntry(OrderStatusCommands.class, "reject"),
+          new CommandEntry(OrderStatusCommands.class, "prepare"),
+          new CommandEntry(OrderStatusCommands.class, "delay"),
+          new CommandEntry(KitchenCommands.class, "shorten"),
+          new CommandEntry(OrderStatusCommands.class, "ready"),
+          new CommandEntry(OrderStatusCommands.class, "collect"),
+          new CommandEntry(DeliveryCommands.class, "deliveries"),
+          new CommandEntry(OrderStatusCommands.class, "pick-up"),
+          new CommandEntry(OrderStatusCommands.class, "deliver"),
+          new CommandEntry(OrderStatusCommands.class, "fail"),
+          new CommandEntry(MessageCommand.class, "message").with("send", "list", "read"),
+          new CommandEntry(NoticeCommand.class, "notice").with("post", "list"),
+          new CommandEntry(OrderCommands.class, "review"),
+          new CommandEntry(OrderCommands.class, "reviews"),
+          new CommandEntry(ApiCommand.class, "api"),
+          new CommandEntry(ClusterCommand.class, "cluster")
               .with(ClusterCommand.class, "members")
               .with(ClusterKeyCommands.class, "invite", "accept")
               .with(ClusterCommand.class, "providers", "retire", "leave", "drain", "resume"),
-          new Entry(ClusterKeyCommands.class, "credential"),
-          new Entry(BackupCommand.class, "backup"),
-          new Entry(CompletionCommand.class, "completion"),
-          new Entry(DemoCommand.class, "demo"),
-          new Entry(ExerciseCommand.class, "exercise"));
+          new CommandEntry(ClusterKeyCommands.class, "credential"),
+          new CommandEntry(BackupCommand.class, "backup"),
+          new CommandEntry(CompletionCommand.class, "completion"),
+          new CommandEntry(DemoCommand.class, "demo"),
+          new CommandEntry(ExerciseCommand.class, "exercise"));
 
   private final UserTerminal terminal;
 
@@ -141,7 +141,7 @@ public final class RootCommand implements Runnable {
 
   /** Reading the options of all commands is slow, so a command that is named is read alone. */
   public static CommandLine commandLine(RootCommand main, String... args) {
-    List<Entry> named =
+    List<CommandEntry> named =
         COMMANDS.stream().filter(entry -> args.length > 0 && entry.name.equals(args[0])).toList();
     boolean needsAll = named.isEmpty() || args[0].equals("completion");
     CommandLine line = new CommandLine(main);
@@ -184,18 +184,18 @@ public final class RootCommand implements Runnable {
   /**
  * Locates a command: either a static method of {@code home}, or {@code home} itself if the class is annotated as a command.
  */
-  private record Entry(Class<?> home, String name, List<Entry> subcommands) {
-    Entry(Class<?> home, String name) {
+  private record CommandEntry(Class<?> home, String name, List<CommandEntry> subcommands) {
+    CommandEntry(Class<?> home, String name) {
       this(home, name, List.of());
     }
 
-    Entry with(String... names) {
+    CommandEntry with(String... names) {
       return with(home, names);
     }
 
-    Entry with(Class<?> theirHome, String... names) {
-      Stream<Entry> more = Stream.of(names).map(each -> new Entry(theirHome, each));
-      return new Entry(home, name, Stream.concat(subcommands.stream(), more).toList());
+    CommandEntry with(Class<?> theirHome, String... names) {
+      Stream<CommandEntry> more = Stream.of(names).map(each -> new CommandEntry(theirHome, each));
+      return new CommandEntry(home, name, Stream.concat(subcommands.stream(), more).toList());
     }
 
     CommandLine read() {

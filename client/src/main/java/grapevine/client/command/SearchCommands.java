@@ -52,7 +52,7 @@ final class SearchCommands {
     call.read(
         request,
         (screen, answer) -> {
-          Restaurant.Found found = answer.as(Restaurant.Found.class);
+          Restaurant.SearchResults found = answer.as(Restaurant.SearchResults.class);
           if (found.items().isEmpty()) {
             String none =
                 found.degraded()

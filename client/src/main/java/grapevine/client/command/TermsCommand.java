@@ -2,9 +2,9 @@ package grapevine.client.command;
 
 import grapevine.client.json.JsonCodec;
 import grapevine.client.text.KitchenText;
-import grapevine.client.text.KitchenText.Band;
-import grapevine.client.text.KitchenText.Terms;
-import grapevine.client.text.KitchenText.Zone;
+import grapevine.client.text.KitchenText.FeeBand;
+import grapevine.client.text.KitchenText.DeliveryTerms;
+import grapevine.client.text.KitchenText.DistanceZone;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -58,38 +58,38 @@ final class TermsCommand {
           if ((minimumPence == null) != (fees == null)) {
             throw new UsageException("give both --minimum-pence and --fee");
           }
-          List<Zone> given = zones == null ? null : zones(zones);
-          Terms kept = fees == null ? now.get().as(Terms.class) : null;
-          Terms terms =
+          List<DistanceZone> given = zones == null ? null : zones(zones);
+          DeliveryTerms kept = fees == null ? now.get().as(DeliveryTerms.class) : null;
+          DeliveryTerms terms =
               kept == null
-                  ? new Terms(
+                  ? new DeliveryTerms(
                       minimumPence, fees.stream().map(TermsCommand::band).toList(), given, null)
-                  : new Terms(kept.minimumOrderPence(), kept.bands(), given, null);
+                  : new DeliveryTerms(kept.minimumOrderPence(), kept.bands(), given, null);
           return Optional.of(JsonCodec.write(terms));
         },
-        (screen, answer) -> KitchenText.terms(screen, answer.as(Terms.class)));
+        (screen, answer) -> KitchenText.terms(screen, answer.as(DeliveryTerms.class)));
   }
 
-  private static Band band(String text) {
+  private static FeeBand band(String text) {
     Matcher fee = FEE.matcher(text);
     if (!fee.matches()) {
       throw new UsageException("--fee must be FROM:FEE in pence, such as 0:299");
     }
-    return new Band(Long.parseLong(fee.group(1)), Long.parseLong(fee.group(2)));
+    return new FeeBand(Long.parseLong(fee.group(1)), Long.parseLong(fee.group(2)));
   }
 
-  private static List<Zone> zones(List<String> zones) {
+  private static List<DistanceZone> zones(List<String> zones) {
     return zones.equals(List.of("none"))
         ? List.of()
         : zones.stream().map(TermsCommand::zone).toList();
   }
 
-  private static Zone zone(String text) {
+  private static DistanceZone zone(String text) {
     Matcher zone = ZONE.matcher(text.strip());
     if (!zone.matches()) {
       throw wrongZone(text);
     }
-    return new Zone(
+    return new DistanceZone(
         AmountParser.metres(zone.group(1)).orElseThrow(() -> wrongZone(text)),
         AmountParser.pounds(zone.group(2)).orElseThrow(() -> wrongZone(text)),
         AmountParser.pounds(zone.group(3)).orElseThrow(() -> wrongZone(text)));

@@ -5,21 +5,22 @@ import java.util.List;
 /**
  * A command that users type in the live view of a kitchen or courier. {@code usage} shows its arguments, and {@code argument} is the type of the first argument.
  */
-record ConsoleCommand(String name, String usage, String description, Argument argument, Action action) {
+record ConsoleCommand(String name, String usage, String description, ArgumentKind argument, Action action) {
   /** A command whose arguments Tab does not complete. */
   static ConsoleCommand of(String name, String usage, String description, Action action) {
-    return new ConsoleCommand(name, usage, description, Argument.NONE, action);
+    return new ConsoleCommand(name, usage, description, ArgumentKind.NONE, action);
   }
 
   static ConsoleCommand ofOrder(String name, String usage, String description, Action action) {
-    return new ConsoleCommand(name, usage, description, Argument.ORDER, action);
+    return new ConsoleCommand(name, usage, description, ArgumentKind.ORDER, action);
   }
 
   static ConsoleCommand ofDish(String name, String usage, String description, Action action) {
-    return new ConsoleCommand(name, usage, description, Argument.DISH, action);
+    return new ConsoleCommand(name, usage, description, ArgumentKind.DISH, action);
   }
 
-  enum Argument {
+  /** The kind of a command's first argument. */
+  enum ArgumentKind {
     NONE,
     ORDER,
     DISH

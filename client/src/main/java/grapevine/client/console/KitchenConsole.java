@@ -65,7 +65,7 @@ public final class KitchenConsole extends OrderConsole {
         ConsoleCommand.ofOrder(
             "less",
             "N LINE LEFT",
-            "take a dish off: less 3 2 0 leaves none of line 2",
+            "reduce a quantity: less 3 2 0 removes line 2 of order 3",
             moves::less));
     add(ConsoleCommand.of("later", "", "list the orders for later", none -> listLater()));
 
@@ -140,7 +140,7 @@ public final class KitchenConsole extends OrderConsole {
         if (!OrderActions.isDefinite(failure.status())) {
           String number = OrderText.number(left);
           print(
-              "%s has left the list, and may be cancelled. Type show %s to find out."
+              "%s is no longer listed and may have been cancelled. Type show %s to find out."
                   .formatted(number, number));
           return;
         }

@@ -6,7 +6,7 @@ import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
-import grapevine.client.request.Requests.Move;
+import grapevine.client.request.Requests.StatusChange;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.PaymentText;
 import grapevine.client.text.RelativeTime;
@@ -47,14 +47,14 @@ final class OrderActions {
 
   /** A command that only needs the number of an order. */
   ConsoleCommand plain(String name, String description) {
-    return ConsoleCommand.ofOrder(name, "N", description, number -> move(name, id(number), Move.PLAIN));
+    return ConsoleCommand.ofOrder(name, "N", description, number -> move(name, id(number), StatusChange.PLAIN));
   }
 
   List<String> claim(String number) {
     String id = id(number);
     return write(
         new Write(
-            Requests.move(id, "claim", Move.PLAIN), request -> claim(id, request), this::moved));
+            Requests.move(id, "claim", StatusChange.PLAIN), request -> claim(id, request), this::moved));
   }
 
   private ApiResponse claim(String id, Request request) {
@@ -75,7 +75,7 @@ final class OrderActions {
     if (rest(arguments).isEmpty()) {
       throw new ConsoleCommand.UsageError("Give a reason; the customer sees it.");
     }
-    return move(name, id(first(arguments)), new Move(null, rest(arguments)));
+    return move(name, id(first(arguments)), new StatusChange(null, rest(arguments)));
   }
 
   ConsoleCommand withTime(String name, String description, boolean isNeeded) {
@@ -86,7 +86,7 @@ final class OrderActions {
         arguments -> {
           String time = rest(arguments);
           String readyAt = isNeeded || !time.isEmpty() ? time(time, LONGEST).toString() : null;
-          return move(name, id(first(arguments)), new Move(readyAt, null));
+          return move(name, id(first(arguments)), new StatusChange(readyAt, null));
         });
   }
 
@@ -106,7 +106,7 @@ final class OrderActions {
         .orElseThrow(() -> new ConsoleCommand.UsageError("Give a time like 25m or 1h10m."));
   }
 
-  private List<String> move(String name, String id, Move body) {
+  private List<String> move(String name, String id, StatusChange body) {
     return write(Requests.move(id, name, body), this::moved);
   }
 

@@ -34,7 +34,8 @@ final class OrderBoard {
   private static final String MORE_FURTHER =
       "There are more deliveries further away. They appear as nearer ones are claimed.";
 
-  private enum Place {
+  /** Whether an order is shown on the board, and if not, why not. */
+  private enum Visibility {
     HERE,
     /** Too old, or too far away, for the first page of its list. */
     BEYOND,
@@ -43,12 +44,12 @@ final class OrderBoard {
     GONE
   }
 
-  private record Entry(int number, Order order, String list, Place place) {
+  private record Entry(int number, Order order, String list, Visibility place) {
     boolean isGone() {
-      return place == Place.LEFT || place == Place.GONE;
+      return place == Visibility.LEFT || place == Visibility.GONE;
     }
 
-    Entry at(Place other) {
+    Entry at(Visibility other) {
       return new Entry(number, order, list, other);
     }
   }
@@ -128,11 +129,11 @@ final class OrderBoard {
       Page<Order> page = lists.get(entry.list());
       Optional<Page<Order>> then = entry.list().equals(list) ? before : Optional.of(page);
       if (page.isCut() && then.map(it -> isOldest(each.getKey(), it, page)).orElse(true)) {
-        each.setValue(entry.at(Place.BEYOND));
+        each.setValue(entry.at(Visibility.BEYOND));
       } else if (isKitchen) {
-        each.setValue(entry.at(Place.LEFT));
+        each.setValue(entry.at(Visibility.LEFT));
       } else {
-        each.setValue(entry.at(Place.GONE));
+        each.setValue(entry.at(Visibility.GONE));
         if (!claimed.contains(each.getKey())) {
           String name = entry.order().restaurantName();
           String which = name.isEmpty() ? OrderText.number(entry.order()) : name;
@@ -155,20 +156,20 @@ final class OrderBoard {
   /** The orders that have left a kitchen's list, as they were seen last. */
   synchronized List<Order> unexplained() {
     return entries.values().stream()
-        .filter(entry -> entry.place() == Place.LEFT)
+        .filter(entry -> entry.place() == Visibility.LEFT)
         .map(Entry::order)
         .toList();
   }
 
   /** Takes one of those that is still open, so that it comes back without a message. */
   synchronized void expect(Order order) {
-    entries.computeIfPresent(order.id(), (id, entry) -> entry.at(Place.BEYOND));
+    entries.computeIfPresent(order.id(), (id, entry) -> entry.at(Visibility.BEYOND));
   }
 
   /** Takes one of those as it is now. Returns a message, unless the user has ended it here. */
   synchronized Optional<String> explain(Screen screen, Order order) {
     Entry known = entries.get(order.id());
-    entries.put(order.id(), new Entry(known.number(), order, known.list(), Place.GONE));
+    entries.put(order.id(), new Entry(known.number(), order, known.list(), Visibility.GONE));
     if (known.order().isFinal() && known.order().status().equals(order.status())) {
       return Optional.empty();
     }
@@ -204,7 +205,7 @@ final class OrderBoard {
     String id = order.id();
     Entry known = entries.get(id);
     int number = known == null ? ++highest : known.number();
-    entries.put(id, new Entry(number, order, list, Place.HERE));
+    entries.put(id, new Entry(number, order, list, Visibility.HERE));
     if (list.equals(YOURS) && before.isPresent() && !items(before.get()).containsKey(id)) {
       claimed.remove(id);
       return Optional.of(number + " is yours: " + told(screen, order));
@@ -251,7 +252,7 @@ final class OrderBoard {
     int tooMany = entries.size() - here().size() - REMEMBERED_MAX;
     if (tooMany > 0) {
       Stream<Entry> away =
-          List.copyOf(entries.values()).stream().filter(entry -> entry.place() != Place.HERE);
+          List.copyOf(entries.values()).stream().filter(entry -> entry.place() != Visibility.HERE);
       away.limit(tooMany).forEach(entry -> entries.remove(entry.order().id()));
       claimed.retainAll(entries.keySet());
     }
@@ -288,7 +289,7 @@ final class OrderBoard {
   /** The offers of an area, the nearest first, and then all other orders by their numbers. */
   private List<Entry> here() {
     return entries.values().stream()
-        .filter(entry -> entry.place() == Place.HERE)
+        .filter(entry -> entry.place() == Visibility.HERE)
         .sorted(
             Comparator.comparing(
                 (Entry entry) -> entry.order().distanceMetres(),

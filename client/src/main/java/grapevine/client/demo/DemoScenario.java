@@ -154,7 +154,7 @@ public final class DemoScenario {
     List<Order> answers = atOnce(posts);
     Set<String> ids = new HashSet<>();
     answers.forEach(answer -> ids.add(answer.id()));
-    DemoFailed.unless(ids.size() == 1, POSTS + " posts made the orders " + ids);
+    DemoFailed.unless(ids.size() == 1, POSTS + " requests with one idempotency key created the orders " + ids);
     String id = ids.iterator().next();
     Order placed = answers.get(0);
     DemoFailed.unless(own(ann).equals(List.of(id)), "Ann does not have exactly one order");
@@ -169,9 +169,9 @@ public final class DemoScenario {
     narrator.act("In the kitchen");
     Request open = Requests.inbox(restaurant.id(), "open");
     // Her token does not name the order, so it may still be on its way by gossip.
-    await(() -> !ids(bella.send(open)).isEmpty(), "The order never came");
+    await(() -> !ids(bella.send(open)).isEmpty(), "The order never reached the restaurant's inbox");
     List<String> inbox = ids(bella.send(open));
-    DemoFailed.unless(inbox.equals(List.of(orderId)), "The inbox has " + inbox);
+    DemoFailed.unless(inbox.equals(List.of(orderId)), "The restaurant's inbox should contain only Ann's order, but contains " + inbox);
     narrator.tells("Bella", "finds the order in her inbox at front end 2.");
     ann.send(Requests.text("No onions, please", "/v1/orders/{id}/messages", orderId));
     narrator.tells("Ann", "writes: No onions, please");
@@ -182,7 +182,7 @@ public final class DemoScenario {
     DemoFailed.unless(both.equals(List.of("No onions, please", "None it is")), "Ann reads " + both);
     narrator.tells("Bella", "answers: None it is. Nobody can see this answer before the question.");
     Instant readyAt = Instant.now().plus(25, ChronoUnit.MINUTES).truncatedTo(ChronoUnit.MINUTES);
-    bella.send(Requests.move(orderId, "accept", new Requests.Move(readyAt.toString(), null)));
+    bella.send(Requests.move(orderId, "accept", new Requests.StatusChange(readyAt.toString(), null)));
     narrator.tells("Bella", "accepts.");
     screen.await("ACCEPTED");
     move(bella, "prepare");
@@ -211,7 +211,7 @@ public final class DemoScenario {
     List<Supplier<Boolean>> claims = new ArrayList<>();
     couriers.forEach(courier -> claims.add(() -> isClaimedBy(courier)));
     List<Boolean> won = atOnce(claims);
-    DemoFailed.unless(!won.get(0).equals(won.get(1)), "The claims were answered " + won);
+    DemoFailed.unless(!won.get(0).equals(won.get(1)), "Exactly one courier should get the delivery, but the results were " + won);
     DemoUser winner = couriers.get(won.indexOf(true));
     DemoUser loser = couriers.get(won.indexOf(false));
     narrator.tells(
@@ -226,7 +226,7 @@ public final class DemoScenario {
     screen.await("COMPLETED");
     List<String> shown =
         List.of("PLACED", "ACCEPTED", "PREPARING", "READY", "OUT_FOR_DELIVERY", "COMPLETED");
-    DemoFailed.unless(screen.statuses().equals(shown), "The screen showed " + screen.statuses());
+    DemoFailed.unless(screen.statuses().equals(shown), "The customer's screen showed the statuses " + screen.statuses());
   }
 
   private boolean isClaimedBy(DemoUser courier) {
@@ -272,10 +272,10 @@ public final class DemoScenario {
     phone.api().logIn(ann.name(), PASSWORD);
     List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
     DemoFailed.unless(
-        unread.contains("You forgot your voucher"), "The message did not wait: " + unread);
+        unread.contains("You forgot your voucher"), "The message sent while Ann was offline is not among her unread messages: " + unread);
     narrator.tells("Ann", "logs in on her phone, at the other front end: the message is waiting for her.");
     List<String> board = awaitTexts(phone, Request.get("/v1/notices"), 1);
-    DemoFailed.unless(board.contains("Closed on Monday"), "The board has " + board);
+    DemoFailed.unless(board.contains("Closed on Monday"), "The notice board lacks the new notice: " + board);
     narrator.tells("Ann", "reads the notice board: Closed on Monday");
   }
 
@@ -288,7 +288,7 @@ public final class DemoScenario {
   }
 
   private void move(DemoUser person, String word) {
-    person.send(Requests.move(orderId, word, Requests.Move.PLAIN));
+    person.send(Requests.move(orderId, word, Requests.StatusChange.PLAIN));
   }
 
   private OrderRequest basket(String dishId, int quantity) {
@@ -311,7 +311,7 @@ public final class DemoScenario {
     return menu.dishes().stream()
         .filter(dish -> dish.isInStock() && dish.options().isEmpty())
         .findFirst()
-        .orElseThrow(() -> new DemoFailed("Every dish has options"));
+        .orElseThrow(() -> new DemoFailed("The demo needs a dish without options, but the menu has none in stock"));
   }
 
   private static List<String> own(DemoUser person) {
@@ -326,14 +326,14 @@ public final class DemoScenario {
   private static List<String> awaitTexts(DemoUser reader, Request list, int count) {
     record MessageBody(String text) {}
     Supplier<List<MessageBody>> items = () -> reader.send(list).asPageOf(MessageBody.class).items();
-    await(() -> items.get().size() >= count, "A message never came");
+    await(() -> items.get().size() >= count, "An expected message did not arrive in time");
     return items.get().stream().map(MessageBody::text).toList();
   }
 
   /** Returns how many milliseconds that took. */
   private long awaitConverged() {
     long start = System.nanoTime();
-    await(this::isConverged, "The replica managers never agreed");
+    await(this::isConverged, "The replica managers did not converge in time");
     return millisSince(start);
   }
 

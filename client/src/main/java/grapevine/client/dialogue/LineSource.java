@@ -32,7 +32,7 @@ public interface LineSource {
   /**
  * The result of checking for user input while the client is showing live updates.
  */
-  enum Typed {
+  enum PendingInput {
     NOTHING,
     HELP,
     /** Enter, something else, or the end of the input. */
@@ -40,7 +40,7 @@ public interface LineSource {
   }
 
   /** Waits up to this time. */
-  Typed typedWithin(Duration duration);
+  PendingInput typedWithin(Duration duration);
 
   /** Prints a line above the one being edited. False if none is. Any thread may call it. */
   boolean showsAbove(String line);

@@ -44,7 +44,7 @@ record PayStep(DialogueContext conversation) {
   }
 
   private boolean isTyped() {
-    return conversation.prompt().typedWithin(Duration.ZERO) != LineSource.Typed.NOTHING;
+    return conversation.prompt().typedWithin(Duration.ZERO) != LineSource.PendingInput.NOTHING;
   }
 
   private Order atDoor(Order order, String typed) {

@@ -46,9 +46,9 @@ record PostcodeStep(DialogueContext conversation) {
   }
 
   private boolean hasRestaurantsNear(String postcode) {
-    Restaurant.Found found;
+    Restaurant.SearchResults found;
     try {
-      found = conversation.api().send(Requests.restaurants(postcode)).as(Restaurant.Found.class);
+      found = conversation.api().send(Requests.restaurants(postcode)).as(Restaurant.SearchResults.class);
     } catch (GrapevineException failure) {
       ExitCode kind = ExitCode.of(failure);
       boolean anotherPostcodeHelps =

@@ -63,7 +63,7 @@ public record Prompt(LineSource input, Screen screen) {
   }
 
   /** Waits up to this time for somebody who watches something. */
-  LineSource.Typed typedWithin(Duration duration) {
+  LineSource.PendingInput typedWithin(Duration duration) {
     return input.typedWithin(duration);
   }
 

@@ -56,14 +56,14 @@ record TrackOrderStep(DialogueContext conversation) {
         return;
       }
       boolean mayStop = !shown.isEmpty() || System.nanoTime() > patienceEnds;
-      LineSource.Typed typed =
+      LineSource.PendingInput typed =
           order == null && mayStop
               ? conversation.prompt().typedWithin(Duration.ZERO)
-              : LineSource.Typed.NOTHING;
-      if (typed == LineSource.Typed.ANYTHING) {
+              : LineSource.PendingInput.NOTHING;
+      if (typed == LineSource.PendingInput.ANYTHING) {
         return;
       }
-      if (typed == LineSource.Typed.HELP) {
+      if (typed == LineSource.PendingInput.HELP) {
         conversation.say(HELP);
       }
     }

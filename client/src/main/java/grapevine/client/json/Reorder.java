@@ -13,9 +13,9 @@ import java.util.List;
  *
  * @param request the body of a quote, with any fields that a later release has added
  */
-public record Reorder(JsonNode request, List<Missing> missing) {
+public record Reorder(JsonNode request, List<MissingDish> missing) {
   /** A dish, or a dish with a choice, that is no longer on the menu. */
-  public record Missing(String name, String choice) {}
+  public record MissingDish(String name, String choice) {}
 
   public String requestJson() {
     return String.valueOf(request);

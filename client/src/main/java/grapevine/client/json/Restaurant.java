@@ -22,7 +22,7 @@ public record Restaurant(
   /**
  * A page of restaurant search results, with the attributions that the data providers require.
  */
-  public record Found(
+  public record SearchResults(
       List<Restaurant> items,
       String nextCursor,
       boolean degraded,

@@ -21,8 +21,8 @@ public final class Requests {
   /**
  * The request body for changing an order's status. Both fields may be null.
  */
-  public record Move(String readyAt, String reason) {
-    public static final Move PLAIN = new Move(null, null);
+  public record StatusChange(String readyAt, String reason) {
+    public static final StatusChange PLAIN = new StatusChange(null, null);
   }
 
   private Requests() {}
@@ -89,10 +89,10 @@ public final class Requests {
    */
   public static Request shorten(String orderId, Map<Integer, Integer> left, String reason) {
     record Line(int line, int quantity) {}
-    record Shortening(List<Line> lines, String reason) {}
+    record QuantityReduction(List<Line> lines, String reason) {}
     List<Line> lines = new ArrayList<>();
     left.forEach((line, quantity) -> lines.add(new Line(line - 1, quantity)));
-    return move(orderId, "shorten", new Shortening(lines, reason));
+    return move(orderId, "shorten", new QuantityReduction(lines, reason));
   }
 
   public static Request orderMessages(String orderId) {

@@ -129,7 +129,7 @@ public final class WaitIndicator {
     if (!move.matches()) {
       return " ";
     }
-    Requests.Move body = JsonCodec.read(request.json().orElse("{}"), Requests.Move.class);
+    Requests.StatusChange body = JsonCodec.read(request.json().orElse("{}"), Requests.StatusChange.class);
     String options =
         (body.readyAt().isEmpty() ? "" : " --ready-in TIME")
             + (body.reason().isEmpty() ? "" : " --reason REASON");

@@ -43,7 +43,7 @@ public final class LineEditor implements LineSource {
         LineReaderBuilder.builder()
             .terminal(terminal)
             .appName("grapevine")
-            .history(new Words())
+            .history(new FilteredHistory())
             .parser((line, cursor, context) -> new WholeLine(line, cursor))
             .completer((lineReader, line, candidates) -> complete(line, candidates))
             .variable(LineReader.HISTORY_SIZE, HistoryFile.LINES_MAX)
@@ -92,7 +92,7 @@ public final class LineEditor implements LineSource {
   /**
  * An input history that skips numbers and single letters, which are not worth recalling.
  */
-  private static final class Words extends DefaultHistory {
+  private static final class FilteredHistory extends DefaultHistory {
     private static final int CHARS_MIN = 3;
 
     @Override

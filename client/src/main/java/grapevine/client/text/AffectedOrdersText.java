@@ -9,13 +9,13 @@ import java.util.List;
  * Lists the existing orders that a changed restaurant setting would no longer allow, and the commands that the owner can use on them.
  */
 public final class AffectedOrdersText {
-  private record Affected(List<Order> affectedOrders) {}
+  private record AffectedOrders(List<Order> affectedOrders) {}
 
   private AffectedOrdersText() {}
 
   /** The lines of the setting, and below them the orders that the answer names, if any. */
   public static List<String> below(List<String> setting, Screen screen, ApiResponse answer) {
-    List<Order> orders = answer.as(Affected.class).affectedOrders();
+    List<Order> orders = answer.as(AffectedOrders.class).affectedOrders();
     if (orders.isEmpty()) {
       return setting;
     }

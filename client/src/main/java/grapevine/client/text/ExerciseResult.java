@@ -21,11 +21,11 @@ public record ExerciseResult(boolean isSolved, String text) {
 
   /** 1: an order outlives one of the replica managers that took it. */
   public static ExerciseResult survives(ApiResponse answer) {
-    record Place(String name, boolean answered, boolean received) {}
-    record Places(List<Place> replicaManagers) {}
+    record OrderCopy(String name, boolean answered, boolean received) {}
+    record OrderCopies(List<OrderCopy> replicaManagers) {}
     List<String> dead = new ArrayList<>();
     List<String> holders = new ArrayList<>();
-    for (Place place : answer.as(Places.class).replicaManagers()) {
+    for (OrderCopy place : answer.as(OrderCopies.class).replicaManagers()) {
       if (!place.answered()) {
         dead.add(place.name());
       } else if (place.received()) {
@@ -34,9 +34,9 @@ public record ExerciseResult(boolean isSolved, String text) {
     }
     String where = "the order is on the disks of " + String.join(", ", holders);
     return dead.isEmpty()
-        ? new ExerciseResult(false, "All replica managers answer: kill one. Now " + where + ".")
+        ? new ExerciseResult(false, "All replica managers are still responding: kill one. At present " + where + ".")
         : new ExerciseResult(
-            true, String.join(", ", dead) + " does not answer, but " + where + ".");
+            true, String.join(", ", dead) + " is not responding, but " + where + ".");
   }
 
   /** 2: neither of two timestamps covers the other. */
@@ -57,8 +57,8 @@ public record ExerciseResult(boolean isSolved, String text) {
 
   /** 4: causal updates succeed without a majority. */
   public static ExerciseResult decidesAlone(ApiResponse answer) {
-    record Placed(String restaurantId) {}
-    return answer.as(Placed.class).restaurantId().isEmpty()
+    record PlacedOrder(String restaurantId) {}
+    return answer.as(PlacedOrder.class).restaurantId().isEmpty()
         ? new ExerciseResult(
             false, "A name was registered, so there is a majority: cut more links.")
         : new ExerciseResult(true, "No name can be registered, but an order was accepted.");

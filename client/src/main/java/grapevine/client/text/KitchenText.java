@@ -16,12 +16,12 @@ public final class KitchenText {
       Map<String, List<List<String>>> dates,
       Integer lastOrdersMinutes) {}
 
-  public record Terms(
-      long minimumOrderPence, List<Band> bands, List<Zone> zones, Long radiusMetres) {}
+  public record DeliveryTerms(
+      long minimumOrderPence, List<FeeBand> bands, List<DistanceZone> zones, Long radiusMetres) {}
 
-  public record Band(long minimumAmountPence, long feePence) {}
+  public record FeeBand(long minimumAmountPence, long feePence) {}
 
-  public record Zone(long fromMetres, long extraFeePence, long minimumOrderPence) {}
+  public record DistanceZone(long fromMetres, long extraFeePence, long minimumOrderPence) {}
 
   private KitchenText() {}
 
@@ -91,14 +91,14 @@ public final class KitchenText {
             : screen.bad("Paused until " + LondonTime.dated(until) + "."));
   }
 
-  public static List<String> terms(Screen screen, Terms answer) {
+  public static List<String> terms(Screen screen, DeliveryTerms answer) {
     List<String> lines = new ArrayList<>();
     lines.add(screen.bill("Minimum order", screen.money(answer.minimumOrderPence())));
-    for (Band band : answer.bands()) {
+    for (FeeBand band : answer.bands()) {
       String from = screen.money(band.minimumAmountPence());
       lines.add(screen.bill("Delivery from " + from, screen.money(band.feePence())));
     }
-    for (Zone zone : answer.zones()) {
+    for (DistanceZone zone : answer.zones()) {
       lines.addAll(
           screen.wrap(
               "From %s away: %s more, minimum order %s."

@@ -50,15 +50,15 @@ public final class MenuFileText {
  */
   private record MenuFile(
       String refused,
-      Reading reading,
+      ImportReport reading,
       List<MenuFileDish> dishes,
-      List<LeftOut> left,
+      List<SkippedRow> left,
       int added,
       int changed,
       int removed,
       int unchanged) {}
 
-  private record LeftOut(Integer row, String name, String reason, String currency) {}
+  private record SkippedRow(Integer row, String name, String reason, String currency) {}
 
   private static final Map<String, String> KINDS =
       Map.of(
@@ -76,17 +76,17 @@ public final class MenuFileText {
   /**
  * The format, sheet and columns that were used to read a menu file.
  */
-  record Reading(
+  record ImportReport(
       String form,
       String sheet,
       List<String> sheets,
       List<FileColumn> columns,
-      List<Unused> unused,
+      List<UnusedContent> unused,
       int moreUnused) {}
 
   record FileColumn(String letter, String name, String example, String use, boolean guessed) {}
 
-  record Unused(String kind, String name, Integer row) {}
+  record UnusedContent(String kind, String name, Integer row) {}
 
   private MenuFileText() {}
 
@@ -189,7 +189,7 @@ public final class MenuFileText {
     }
     lines.add("");
     lines.add(screen.bold("Skipped:"));
-    for (LeftOut left : answer.left()) {
+    for (SkippedRow left : answer.left()) {
       String row = left.row() != null ? "Row " + left.row() + ", " : "";
       String name = left.name().isEmpty() ? "no name" : left.name();
       String reason =
@@ -201,7 +201,7 @@ public final class MenuFileText {
   }
 
   /** Nothing for the answer of an earlier release, which has no reading. */
-  private static List<String> reading(Screen screen, Reading reading) {
+  private static List<String> reading(Screen screen, ImportReport reading) {
     List<String> lines = new ArrayList<>();
     if (reading == null) {
       return lines;
@@ -218,7 +218,7 @@ public final class MenuFileText {
   }
 
   /** All that the owner of a refused file can choose from. */
-  private static List<String> alternatives(Screen screen, Reading reading) {
+  private static List<String> alternatives(Screen screen, ImportReport reading) {
     List<String> lines = new ArrayList<>();
     if (reading == null) {
       return lines;
@@ -232,7 +232,7 @@ public final class MenuFileText {
   }
 
   private static void addColumns(
-      List<String> lines, Screen screen, Reading reading, Predicate<FileColumn> isShown) {
+      List<String> lines, Screen screen, ImportReport reading, Predicate<FileColumn> isShown) {
     Table table =
         new Table(
             Column.flexible("Column"),
@@ -254,13 +254,13 @@ public final class MenuFileText {
     }
   }
 
-  private static void addUnused(List<String> lines, Screen screen, Reading reading) {
+  private static void addUnused(List<String> lines, Screen screen, ImportReport reading) {
     if (reading.unused().isEmpty()) {
       return;
     }
     Map<String, List<String>> byKind = new LinkedHashMap<>();
     List<String> single = new ArrayList<>();
-    for (Unused unused : reading.unused()) {
+    for (UnusedContent unused : reading.unused()) {
       String kind = KINDS.get(unused.kind());
       String name = unused.name();
       if (kind != null) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Formats the location of a postcode. */
 public final class PostcodeText {
-  private record Place(
+  private record PostcodeLocation(
       String postcode,
       double latitude,
       double longitude,
@@ -21,7 +21,7 @@ public final class PostcodeText {
   private PostcodeText() {}
 
   public static List<String> lines(Screen screen, ApiResponse answer) {
-    Place place = answer.as(Place.class);
+    PostcodeLocation place = answer.as(PostcodeLocation.class);
     List<String> lines = new ArrayList<>();
     lines.add(screen.bold(place.postcode()));
     String around = place.precision().equals("outcode") ? "somewhere around " : "";

@@ -27,13 +27,13 @@ final class CheckedHttp {
           .build();
 
   /** An answer with its headers and its parsed body. */
-  record Checked(int status, Headers headers, JsonNode json) {}
+  record CheckedResponse(int status, Headers headers, JsonNode json) {}
 
-  Checked get(String url, String... headers) {
+  CheckedResponse get(String url, String... headers) {
     return send(new Request.Builder().url(url).headers(Headers.of(headers)).build());
   }
 
-  Checked post(String url, String json, String... headers) {
+  CheckedResponse post(String url, String json, String... headers) {
     return send(
         new Request.Builder()
             .url(url)
@@ -42,7 +42,7 @@ final class CheckedHttp {
             .build());
   }
 
-  Checked put(String url, String json, String... headers) {
+  CheckedResponse put(String url, String json, String... headers) {
     return send(
         new Request.Builder()
             .url(url)
@@ -51,10 +51,10 @@ final class CheckedHttp {
             .build());
   }
 
-  private Checked send(Request request) {
+  private CheckedResponse send(Request request) {
     try (Response response = HTTP.newCall(request).execute()) {
       JsonNode json = Json.mapper().readTree(response.body().string());
-      return new Checked(response.code(), response.headers(), json);
+      return new CheckedResponse(response.code(), response.headers(), json);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

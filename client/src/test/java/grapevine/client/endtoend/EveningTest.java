@@ -25,7 +25,7 @@ class EveningTest {
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 3, 2)) {
 
       Screen screen = new Screen(out, out, 100, false, "\u00a3");
-      new DemoScenario(new InThisJvm(cluster, folder.resolve("people")), screen, Duration.ZERO)
+      new DemoScenario(new InProcessCluster(cluster, folder.resolve("people")), screen, Duration.ZERO)
           .tell();
     }
     assertThat(told.toString(StandardCharsets.UTF_8))
@@ -33,7 +33,7 @@ class EveningTest {
         .doesNotContain("(her device)");
   }
 
-  private record InThisJvm(RunningCluster cluster, Path folder) implements DemoCluster {
+  private record InProcessCluster(RunningCluster cluster, Path folder) implements DemoCluster {
     @Override
     public List<String> frontEnds() {
       return List.of(cluster.frontEnd(1), cluster.frontEnd(2));

@@ -35,10 +35,10 @@ final class FakeOpenDataServer implements AutoCloseable {
   private final List<String> askedMap = new CopyOnWriteArrayList<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private final Map<String, String> latitudes = new ConcurrentHashMap<>();
-  private volatile Mood mood = Mood.WELL;
+  private volatile Behaviour mood = Behaviour.WELL;
   private volatile CountDownLatch map = new CountDownLatch(0);
 
-  enum Mood {
+  enum Behaviour {
     WELL,
     HANGS,
     FAILS,
@@ -67,7 +67,7 @@ final class FakeOpenDataServer implements AutoCloseable {
         mode, url, url.resolve(MAP), url, Optional.of(replica + "@example.org"));
   }
 
-  void become(Mood other) {
+  void become(Behaviour other) {
     mood = other;
   }
 

@@ -56,7 +56,7 @@ class MailTest {
     put(api, "/v1/email", Map.of("email", "ann@example.org"), null);
     String order = ann.order(cluster.frontEnd(1), ann.basket(cluster.frontEnd(1)), "k", 2);
 
-    SmtpRelay.Held held = relay.held().get(ARRIVAL_MAX.toSeconds(), TimeUnit.SECONDS);
+    SmtpRelay.StalledMail held = relay.held().get(ARRIVAL_MAX.toSeconds(), TimeUnit.SECONDS);
     assertThat(server.getReceivedMessages()).isEmpty();
     cluster.close(held.member());
 

@@ -4,8 +4,8 @@ import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.endtoend.CheckedHttp.Checked;
-import grapevine.client.endtoend.FakeOpenDataServer.Mood;
+import grapevine.client.endtoend.CheckedHttp.CheckedResponse;
+import grapevine.client.endtoend.FakeOpenDataServer.Behaviour;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.places.ProviderMode;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class OpenDataTest {
       assertThat(ann.statusOf(first, order)).isEqualTo("PLACED");
       assertThat(ann.statusOf(second, order)).isEqualTo("PLACED");
       assertThat(hosts.askedMap()).hasSize(1);
-      List<Mood> moods = List.of(Mood.HANGS, Mood.FAILS, Mood.IN_HTML);
+      List<Behaviour> moods = List.of(Behaviour.HANGS, Behaviour.FAILS, Behaviour.IN_HTML);
       for (int i = 0; i < moods.size(); i++) {
         hosts.become(moods.get(i));
         String unknown = "ZE1 0A" + "CDE".charAt(i);
@@ -72,7 +72,7 @@ class OpenDataTest {
   void many_searches_at_once_cause_one_request_to_the_map() throws Exception {
     try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster = cluster(hosts)) {
-      List<CompletableFuture<Checked>> asked =
+      List<CompletableFuture<CheckedResponse>> asked =
           IntStream.range(0, 6)
               .mapToObj(
                   i ->
@@ -119,7 +119,7 @@ class OpenDataTest {
       assertThat(empty.path("degraded").asBoolean()).isTrue();
       map.countDown();
       awaitReal(frontEnd);
-      hosts.become(Mood.IN_HTML);
+      hosts.become(Behaviour.IN_HTML);
       assertAwaited(frontEnd, "DH1 3LE");
     }
   }
@@ -128,13 +128,13 @@ class OpenDataTest {
     return new RunningCluster(folder, 3, 2, name -> hosts.settings(name, ProviderMode.AUTO));
   }
 
-  private Checked search(String frontEnd, String postcode) {
+  private CheckedResponse search(String frontEnd, String postcode) {
     return http.get(
         frontEnd + "/v1/restaurants?limit=100&postcode=" + postcode.replace(" ", "%20"));
   }
 
   private void assertAwaited(String frontEnd, String postcode) {
-    Checked answer = search(frontEnd, postcode);
+    CheckedResponse answer = search(frontEnd, postcode);
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.json().path("code").asText()).isEqualTo("PROVIDER_UNAVAILABLE");
     assertThat(answer.headers().get("Retry-After")).isNotNull();

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import grapevine.client.endtoend.CheckedHttp.Checked;
-import grapevine.client.endtoend.FakeOpenDataServer.Mood;
+import grapevine.client.endtoend.CheckedHttp.CheckedResponse;
+import grapevine.client.endtoend.FakeOpenDataServer.Behaviour;
 import grapevine.ordering.places.ProviderMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,13 +57,13 @@ class PostcodeLookupsTest {
       assertThat(deliver(TWO_KM_AWAY, 350, "postcode=LS42AB").path("distanceMetres").asInt())
           .isBetween(1_900, 2_100);
 
-      hosts.become(Mood.FAILS);
+      hosts.become(Behaviour.FAILS);
       assertThat(listed("LS4 3AA").path("distanceMetres").isNull()).isTrue();
       await().until(() -> hosts.asked().contains("/postcodes/LS43AA"));
       assertThat(
               deliver("LS4 3AA", 200, "postcode=LS61AD").at("/arrival/travelUnknown").asBoolean())
           .isTrue();
-      hosts.become(Mood.HANGS);
+      hosts.become(Behaviour.HANGS);
       deliver("LS6 3AA", 200, "districts=LS6");
       deliver(TWO_KM_AWAY, 350, "postcode=LS42AB");
 
@@ -172,7 +172,7 @@ class PostcodeLookupsTest {
     return headers.toArray(String[]::new);
   }
 
-  private JsonNode done(Checked answer) {
+  private JsonNode done(CheckedResponse answer) {
     assertThat(answer.status()).as("%s", answer.json()).isBetween(200, 201);
     token = answer.headers().get("Causal-Token");
     return answer.json();

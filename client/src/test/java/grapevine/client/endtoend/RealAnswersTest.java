@@ -3,7 +3,7 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.endtoend.CheckedHttp.Checked;
+import grapevine.client.endtoend.CheckedHttp.CheckedResponse;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,19 +51,19 @@ class RealAnswersTest {
   void an_order_with_messages_and_a_review() {
     OrderRequest basket = new Customer(folder.resolve("ann.json")).basket(frontEnd);
     String body = CheckedHttp.order(basket);
-    Checked placed = post("/v1/orders", body, "k1");
+    CheckedResponse placed = post("/v1/orders", body, "k1");
     assertThat(placed.status()).isEqualTo(201);
     String order = placed.headers().get("Location");
     String[] guest = {"Grapevine-Guest", placed.headers().get("Grapevine-Guest")};
     String[] ann = after(placed, guest);
     assertThat(get("/v1/orders", ann).json().path("items")).hasSize(1);
-    Checked written = post(order + "/messages", "{\"text\":\"Hi\"}", "k2", ann);
+    CheckedResponse written = post(order + "/messages", "{\"text\":\"Hi\"}", "k2", ann);
     assertThat(written.status()).isEqualTo(201);
     assertThat(get(order + "/messages", after(written, guest)).json().path("items")).hasSize(1);
     assertThat(http.put(frontEnd + order + "/review", "{\"stars\":5}", ann).status())
         .isEqualTo(409);
     assertThat(post(order + "/accept", "{}", "k3", ann).status()).isEqualTo(403);
-    Checked cancelled = post(order + "/cancel", "{\"reason\":\"Late\"}", "k4", ann);
+    CheckedResponse cancelled = post(order + "/cancel", "{\"reason\":\"Late\"}", "k4", ann);
     assertThat(cancelled.status()).isEqualTo(200);
     assertThat(get(order, after(cancelled, guest)).json().path("status").asText())
         .isEqualTo("CANCELLED");
@@ -73,16 +73,16 @@ class RealAnswersTest {
   @Test
   void an_account_and_its_restaurant() {
     String vine = "{\"name\":\"Vine\",\"password\":\"correct horse\",\"role\":\"RESTAURANT\"}";
-    Checked created = post("/v1/accounts", vine, "real", OPERATOR);
+    CheckedResponse created = post("/v1/accounts", vine, "real", OPERATOR);
     assertThat(created.status()).isEqualTo(201);
-    Checked loggedIn =
+    CheckedResponse loggedIn =
         http.post(
             frontEnd + "/v1/sessions",
             vine.replace(",\"role\":\"RESTAURANT\"", ""),
             after(created));
     String id = get("/v1/restaurants?postcode=DH13LE").json().at("/items/0/id").asText();
     String owner = frontEnd + "/v1/restaurants/" + id + "/owner";
-    Checked given = http.put(owner, "{\"account\":\"vine\"}", after(created, OPERATOR));
+    CheckedResponse given = http.put(owner, "{\"account\":\"vine\"}", after(created, OPERATOR));
     assertThat(given.status()).isEqualTo(200);
     String[] session =
         after(given, "Authorization", "Bearer " + loggedIn.json().path("session").asText());
@@ -97,19 +97,19 @@ class RealAnswersTest {
   }
 
   /** Adds the token of an answer. Without it, a replica manager that is behind may answer. */
-  private static String[] after(Checked answer, String... headers) {
+  private static String[] after(CheckedResponse answer, String... headers) {
     return Stream.concat(
             Stream.of(headers), Stream.of("Causal-Token", answer.headers().get("Causal-Token")))
         .toArray(String[]::new);
   }
 
-  private Checked post(String path, String json, String key, String... headers) {
+  private CheckedResponse post(String path, String json, String key, String... headers) {
     List<String> all = new ArrayList<>(Arrays.asList(headers));
     all.addAll(List.of("Idempotency-Key", key));
     return http.post(frontEnd + path, json, all.toArray(String[]::new));
   }
 
-  private Checked get(String path, String... headers) {
+  private CheckedResponse get(String path, String... headers) {
     return http.get(frontEnd + path, headers);
   }
 }

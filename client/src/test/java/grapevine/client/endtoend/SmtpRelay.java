@@ -18,15 +18,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class SmtpRelay implements Closeable {
   private final int serverPort;
-  private final CompletableFuture<Held> held = new CompletableFuture<>();
+  private final CompletableFuture<StalledMail> held = new CompletableFuture<>();
   private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
 
   /**
    * @param text all that the member has sent
    */
-  record Held(String member, String text) {}
+  record StalledMail(String member, String text) {}
 
-  private interface Work {
+  private interface IoAction {
     void run() throws IOException;
   }
 
@@ -34,7 +34,7 @@ final class SmtpRelay implements Closeable {
     this.serverPort = serverPort;
   }
 
-  CompletableFuture<Held> held() {
+  CompletableFuture<StalledMail> held() {
     return held;
   }
 
@@ -69,7 +69,7 @@ final class SmtpRelay implements Closeable {
             new InputStreamReader(client.getInputStream(), StandardCharsets.ISO_8859_1));
     StringBuilder text = new StringBuilder();
     for (String line = in.readLine(); line != null; line = in.readLine()) {
-      if (line.equals(".") && held.complete(new Held(member, text.toString()))) {
+      if (line.equals(".") && held.complete(new StalledMail(member, text.toString()))) {
         return;
       }
       text.append(line).append('\n');
@@ -82,7 +82,7 @@ final class SmtpRelay implements Closeable {
     return socket;
   }
 
-  private static void inThread(Work work) {
+  private static void inThread(IoAction work) {
     RunningCluster.OWN_THREAD.execute(
         () -> {
           try {

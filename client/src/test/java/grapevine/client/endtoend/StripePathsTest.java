@@ -30,7 +30,7 @@ class StripePathsTest {
 
   @AutoClose private StripeShop shop;
 
-  enum Arrival {
+  enum EventDelivery {
     IN_ORDER,
     REVERSED,
     REPEATED,
@@ -48,7 +48,7 @@ class StripePathsTest {
 
   @ParameterizedTest
   @EnumSource
-  void webhooks_agree_with_asking_however_they_arrive(Arrival arrival) {
+  void webhooks_agree_with_asking_however_they_arrive(EventDelivery arrival) {
     String id = shop.waiting();
     shop.stripe().ledger().pay(id);
     arrive(arrival);
@@ -64,7 +64,7 @@ class StripePathsTest {
 
     shop.pass(Duration.ofDays(1));
 
-    assertThat(shop.finishComparison().isEmpty()).isEqualTo(arrival != Arrival.LOST);
+    assertThat(shop.finishComparison().isEmpty()).isEqualTo(arrival != EventDelivery.LOST);
     assertThat(shop.money(id)).isEqualTo("READY TAKEN, paid, collect 0");
     assertThat(shop.order(id).at("/payment/refunds").findValuesAsText("state"))
         .containsExactly("DONE", "FAILED");
@@ -160,7 +160,7 @@ class StripePathsTest {
     done(shop.customer().post("/v1/orders/" + id + "/pay-at-door", "{'method':'CASH'}"));
   }
 
-  private void arrive(Arrival arrival) {
+  private void arrive(EventDelivery arrival) {
     List<StripeShop.Event> sent = shop.events();
     List<StripeShop.Event> arriving = new ArrayList<>(sent);
     switch (arrival) {

@@ -65,16 +65,16 @@ class TwoFrontEndsTest {
     String body = CheckedHttp.order(basket);
     CheckedHttp http = new CheckedHttp();
     ExecutorService customers = Executors.newFixedThreadPool(10);
-    List<CompletableFuture<CheckedHttp.Checked>> tries = new ArrayList<>();
+    List<CompletableFuture<CheckedHttp.CheckedResponse>> tries = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       String url = (i % 2 == 0 ? fe1 : fe2) + "/v1/orders";
       tries.add(
           CompletableFuture.supplyAsync(
               () -> http.post(url, body, "Idempotency-Key", "key-at-once"), customers));
     }
-    List<CheckedHttp.Checked> answers = tries.stream().map(CompletableFuture::join).toList();
+    List<CheckedHttp.CheckedResponse> answers = tries.stream().map(CompletableFuture::join).toList();
     customers.shutdown();
-    CheckedHttp.Checked first = answers.get(0);
+    CheckedHttp.CheckedResponse first = answers.get(0);
     assertThat(answers).allMatch(answer -> answer.status() == 201 || answer.status() == 200);
     assertThat(answers).anyMatch(answer -> answer.status() == 201);
     for (String field : List.of("id", "totalPence", "restaurantId")) {

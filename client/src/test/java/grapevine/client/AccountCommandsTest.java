@@ -9,11 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Creating accounts, logging in and out, and managing accounts as an operator. */
-class AccountCommandsTest {
+class AccountCommandsTest extends ClientTestBase {
   private static final String KEY = "a key for tests, long enough";
   private static final String ACCOUNT =
       "{\"id\":\"a-1\",\"name\":\"Ann\",\"role\":\"CUSTOMER\",\"customerId\":\"g-1\"}";
@@ -21,9 +19,6 @@ class AccountCommandsTest {
       "{\"session\":\"secret-text\",\"expiresAt\":\"2026-11-22T20:00:00Z\",\"account\":"
           + ACCOUNT
           + "}";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @Test
   void a_login_is_stored_and_sent_until_logout() throws Exception {

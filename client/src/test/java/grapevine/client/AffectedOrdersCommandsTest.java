@@ -1,24 +1,17 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Commands that change a restaurant's settings list the orders that the change affects.
  */
-class AffectedOrdersCommandsTest {
+class AffectedOrdersCommandsTest extends ClientTestBase {
   private static final String SUNDAY =
       "{\"id\":\"o-77\",\"number\":\"KD 471\",\"wantedAt\":\"2027-07-04T18:00:00Z\"}";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @BeforeEach
   void start() {

@@ -14,19 +14,13 @@ import java.util.Set;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code grapevine api}. */
-class ApiCommandTest {
+class ApiCommandTest extends ClientTestBase {
   private static final String BODY = "{ \"text\" : \"Caf\u00e9\", \"price\": 1.50 }";
-
-  @TempDir Path folder;
-
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @Test
   void a_read_has_the_session_and_is_printed_as_it_came() throws Exception {

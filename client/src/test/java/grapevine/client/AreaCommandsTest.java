@@ -3,21 +3,15 @@ package grapevine.client;
 import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a courier types an area. */
-class AreaCommandsTest {
+class AreaCommandsTest extends ClientTestBase {
   private static final String NONE = "{\"items\":[],\"nextCursor\":null}";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   /** A bar separates the words of the command line. */
   @ParameterizedTest

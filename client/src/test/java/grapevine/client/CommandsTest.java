@@ -5,19 +5,13 @@ import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The request, the output and the exit code of each command. */
-class CommandsTest {
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
-
+class CommandsTest extends ClientTestBase {
   @Test
   void restaurants_asks_with_every_filter_and_fits_80_columns() throws Exception {
     client.respond(ApiBodies.RESTAURANTS);

@@ -14,7 +14,6 @@ import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -27,17 +26,13 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A live view ends correctly when its event stream is rejected while the user is idle.
  */
-class ConsoleEndTest {
+class ConsoleEndTest extends ClientTestBase {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
   private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
   private final CountDownLatch updatesEnded = new CountDownLatch(1);
   private final List<String> asked = new CopyOnWriteArrayList<>();

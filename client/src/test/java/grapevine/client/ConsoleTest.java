@@ -14,11 +14,9 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The live views of kitchen and courier, with commands from a pipe. */
-class ConsoleTest {
+class ConsoleTest extends ClientTestBase {
   private static final String DISHES =
       """
       {"items":[{"id":"i-1","name":"Onion bhaji","category":"Starters","pricePence":425},\
@@ -27,8 +25,6 @@ class ConsoleTest {
   private static final String FIRST_PAGE =
       "{\"items\":[{\"id\":\"o-78\",\"number\":\"LM 902\"}],\"nextCursor\":\"c\"}";
 
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
   private final List<String> written = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
   private String order = ApiBodies.ORDER;

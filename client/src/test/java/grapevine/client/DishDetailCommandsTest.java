@@ -1,14 +1,10 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,10 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Typed dish options, dates and distances are converted to the right API requests.
  */
-class DishDetailCommandsTest {
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
-
+class DishDetailCommandsTest extends ClientTestBase {
   @BeforeEach
   void start() {
     client.becomeGuest();

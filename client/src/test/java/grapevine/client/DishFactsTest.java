@@ -1,22 +1,18 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * How dish details, allergens and closed restaurants are shown to customers.
  */
-class DishFactsTest {
+class DishFactsTest extends ClientTestBase {
   private static final String PIE =
       """
       {"restaurantId":"r-1","demo":false,"categories":[{"name":"Pies","items":[{"id":"i-1",\
@@ -30,9 +26,6 @@ class DishFactsTest {
       "allergensStated":true,"inStock":true,"options":[]},{"id":"i-3","name":"Soup",\
       "pricePence":450,"diet":[],"allergens":[],"allergensStated":false,"inStock":true,\
       "options":[]}]}]}""";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @ParameterizedTest
   @CsvSource({"40", "80"})

@@ -4,21 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.client.command.RootCommand;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Checks that every command has --json, help, examples and colour options. */
-class EveryCommandTest {
+class EveryCommandTest extends ClientTestBase {
   /**
    * Commands without JSON: dialogues and the demo are for people, completion prints a script, api
    * prints nothing else, and groups only contain other commands.
@@ -47,9 +44,6 @@ class EveryCommandTest {
   private static final CommandLine ROOT = RootCommand.commandLine(new RootCommand(null));
 
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   static Stream<String> commands() {
     return walk(ROOT).stream().map(line -> line.getCommandSpec().qualifiedName());

@@ -4,16 +4,10 @@ import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** How the exercises of the workbook are judged. */
-class ExerciseTest {
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
-
+class ExerciseTest extends ClientTestBase {
   private void requireNotYetAndThenSolved(String before, String after, String... exercise) {
     client.respond(before);
     assertThat(client.runFirst(exercise)).isEqualTo(1);

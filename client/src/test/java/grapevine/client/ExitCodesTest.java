@@ -17,18 +17,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The exit codes that scripts rely on. {@code TerminalTest} tests 130, which needs a terminal. */
-class ExitCodesTest {
+class ExitCodesTest extends ClientTestBase {
   private static final Path PAGE = Path.of("..", "docs", "terminal.md");
   private static final Pattern ROW = Pattern.compile("\\| (\\d+) \\| ([^|]+) \\|");
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @ParameterizedTest
   @CsvSource({

@@ -5,16 +5,13 @@ import static grapevine.client.ClientFixture.problem;
 import static grapevine.client.ClientFixture.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import mockwebserver3.MockResponse;
 import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** If a front end does not answer, the client prints a line on stderr and never orders twice. */
-class FailOverTest {
+class FailOverTest extends ClientTestBase {
   private static final String[] PLACE = {
     "place",
     "r-1",
@@ -31,9 +28,6 @@ class FailOverTest {
     "--key",
     "key-1"
   };
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @BeforeEach
   void start() {

@@ -1,6 +1,5 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,17 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of kitchens and couriers. */
-class KitchenCommandsTest {
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
-
+class KitchenCommandsTest extends ClientTestBase {
   @BeforeEach
   void start() {
     client.becomeGuest();

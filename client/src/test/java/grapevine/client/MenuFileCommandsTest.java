@@ -13,8 +13,6 @@ import okio.Buffer;
 import okio.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The commands that import and export menu files.
  */
-class MenuFileCommandsTest {
+class MenuFileCommandsTest extends ClientTestBase {
   private static final ByteString FILE = ByteString.decodeHex("ff00feefbbbf0a");
   private static final String UNDERSTOOD =
       """
@@ -34,8 +32,6 @@ class MenuFileCommandsTest {
       {"row":null,"name":null,"reason":"NAME_MISSING"}]}\
       """;
 
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
   private Path menu;
 
   @BeforeEach

@@ -4,24 +4,18 @@ import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for messages, notices and reviews. */
-class MessageCommandsTest {
+class MessageCommandsTest extends ClientTestBase {
   private static final String MESSAGE =
       "{\"id\":\"m-1\",\"kind\":\"DIRECT\",\"about\":null,\"from\":\"Bob\\u001b[2J\",\"role\":\"customer\","
           + "\"text\":\"Lunch?\\u202e "
           + "word ".repeat(40)
           + "\",\"at\":\"2026-11-21T18:00:00.000Z\",\"read\":false}";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @ParameterizedTest
   @CsvSource(

@@ -1,6 +1,5 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,14 +12,11 @@ import grapevine.common.tls.ClusterTls;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that show open data and the state of its providers. */
-class OpenDataCommandsTest {
+class OpenDataCommandsTest extends ClientTestBase {
   private static final String PLACE =
       """
       {"postcode":"DH1 3LE","latitude":54.767,"longitude":-1.573,"precision":"outcode","source":"osm",
@@ -35,9 +31,6 @@ class OpenDataCommandsTest {
       {"provider":"FSA","state":"CLOSED","sinceSuccessMillis":1200,"lastError":null,"lastErrorAt":null,
       "callsToday":3,"attribution":"Food Standards Agency"}]}\
       """;
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @Test
   void a_postcode_is_shown_with_warnings_and_credits() throws Exception {

@@ -5,23 +5,17 @@ import static grapevine.client.ClientFixture.problem;
 import static grapevine.client.ClientFixture.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The order dialogue, with answers from a pipe. */
-class OrderDialogueTest {
+class OrderDialogueTest extends ClientTestBase {
   private static final String TO_REVIEW = "DH1 3LE\n1\n3 2\n1\n1\nc\n";
   private static final String DETAILS = "Ada King\n1 North Road\n\n0191 496 0000\n\n";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @Test
   void it_leads_from_a_postcode_to_a_followed_order() throws Exception {

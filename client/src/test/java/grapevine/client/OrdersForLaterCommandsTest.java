@@ -6,21 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Order;
 import grapevine.client.text.OrderText;
-import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Scheduled orders, notes on dishes, and removing dishes from an order.
  */
-class OrdersForLaterCommandsTest {
+class OrdersForLaterCommandsTest extends ClientTestBase {
   private static final String SLOTS =
       "\"slots\":[{\"at\":\"2020-01-01T18:30:00Z\"},{\"at\":\"2020-01-01T18:45:00Z\"}]";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @Test
   void a_quote_names_the_time_and_the_notes_and_says_when_the_food_comes() throws Exception {

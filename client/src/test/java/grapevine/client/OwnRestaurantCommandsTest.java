@@ -4,26 +4,20 @@ import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands with which owners open and describe their restaurants. */
-class OwnRestaurantCommandsTest {
+class OwnRestaurantCommandsTest extends ClientTestBase {
   private static final String PROFILE =
       """
       {"restaurantId":"own-a","name":"Ann's Pies","cuisines":["pies"],"phone":"0191 334 2000",\
       "postcode":"DH1 3LE","latitude":54.767,"longitude":-1.573,"delivery":true,"collection":false,\
       "radiusMetres":3000,"outcodes":[],"preparationMinutes":20}\
       """;
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @BeforeEach
   void start() {

@@ -4,7 +4,6 @@ import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import mockwebserver3.Dispatcher;
@@ -12,13 +11,11 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Payments, refunds and payment methods in the terminal.
  */
-class PaymentCommandsTest {
+class PaymentCommandsTest extends ClientTestBase {
   private static final String PAGE = "https://pay.invalid/c/" + "x".repeat(120);
   private static final String WAITING =
       order(
@@ -29,9 +26,6 @@ class PaymentCommandsTest {
       order("PLACED", "'toCollectPence':2988,'payment':{'method':'CASH'}");
   private static final String TO_REVIEW = "DH1 3LE\n1\n3 2\n1\n1\nc\n";
   private static final String DETAILS = "\nAda King\n1 North Road\n\n0191 496 0000\n\nyes\n";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   /** The path and body of each write. */
   private final List<String> written = new CopyOnWriteArrayList<>();

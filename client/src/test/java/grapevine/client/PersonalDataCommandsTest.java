@@ -11,20 +11,16 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Exporting and erasing a person's data.
  */
-class PersonalDataCommandsTest {
+class PersonalDataCommandsTest extends ClientTestBase {
   private static final String GUEST = "{\"customerId\":\"g-1\",\"account\":null}";
   private static final String ANN = "{\"customerId\":\"g-1\",\"account\":{\"name\":\"Ann\"}}";
   private static final String COMPLETE = "{\"id\":\"e-1\",\"stage\":\"COMPLETE\",\"orders\":2}";
   private static final String NO_ORDERS = "{\"items\":[]}";
 
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
   private Path history;
 
   @BeforeEach

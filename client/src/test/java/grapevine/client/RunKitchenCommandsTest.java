@@ -14,14 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for running a restaurant, for favourites and for ordering again. */
-class RunKitchenCommandsTest {
+class RunKitchenCommandsTest extends ClientTestBase {
   private static final String DISH =
       "{\"id\":\"d-1\",\"category\":\"Puddings\",\"name\":\"Halwa\",\"pricePence\":390,"
           + "\"diet\":[\"vegan\"],\"allergens\":[\"nuts\"],\"onMenu\":false,\"inStock\":false}";
@@ -41,9 +39,6 @@ class RunKitchenCommandsTest {
       "{\"lines\":[],\"subtotalPence\":1,\"totalPence\":901,\"orderable\":true,\"issues\":[]}";
 
   private static final String CLUSTER_KEY = "ffeeddccbbaa99887766554433221100";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @ParameterizedTest
   @ValueSource(

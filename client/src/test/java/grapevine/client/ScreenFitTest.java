@@ -9,20 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Narrow windows, colours, the output of --verbose, and completion in shells. */
-class ScreenFitTest {
+class ScreenFitTest extends ClientTestBase {
   private static final String TRACE =
       """
       {"asked":["rm1","rm2"],"answered":["rm2"],"before":{"rm1":3},"after":{"rm1":3,"rm2":9},\
       "waitedMillis":20}""";
-
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
   @ParameterizedTest
   @CsvSource(

@@ -6,18 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The guest identity and the causal token are kept between two runs of the client. */
-class SessionTest {
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
-
+class SessionTest extends ClientTestBase {
   @Test
   void guest_and_newest_token_are_sent_by_the_next_process() throws Exception {
     answerWith("guest-1", "token-1");

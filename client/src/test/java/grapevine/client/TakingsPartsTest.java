@@ -1,20 +1,13 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The lines of the takings report add up to its total.
  */
-class TakingsPartsTest {
-  @TempDir Path folder;
-  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
-
+class TakingsPartsTest extends ClientTestBase {
   private void show(String serviceFees) {
     String takings =
         """

@@ -23,6 +23,8 @@ import okhttp3.HttpUrl;
  * leaves a notice, so "no notices" means that each call succeeded at the first attempt.
  */
 final class Customer {
+  static final String PASSWORD = "correct horse";
+
   private static final String POSTCODE = "DH1 3LE";
 
   /** The only cuisine that is always open, so that the tests also work at night. */
@@ -34,6 +36,15 @@ final class Customer {
 
   Customer(Path sessionFile) {
     session = new SessionFile(sessionFile, notices::add);
+  }
+
+  /** Creates an account with this role and logs in to it. Its session file is in the folder. */
+  static Customer loggedIn(String name, String role, String frontEnd, Path folder) {
+    Customer user = new Customer(folder.resolve(name + ".json"));
+    Calls calls = user.through(frontEnd);
+    calls.create(name, PASSWORD, role, "create-" + name, RunningCluster.KEY.linkCredential());
+    calls.logIn(name, PASSWORD);
+    return user;
   }
 
   Calls through(String frontEnd) {

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Changes made through one front end appear in the inboxes that are open at another. */
 class InboxesTest {
-  private static final String PASSWORD = "correct horse";
 
   /** Less than the 25 seconds after which a client opens a silent stream again, and reads anew. */
   private static final Duration TOLD_MAX = Duration.ofSeconds(20);
@@ -36,9 +35,9 @@ class InboxesTest {
   void an_order_reaches_the_restaurant_all_couriers_and_the_one_who_claims_it() throws Exception {
     Customer customer = new Customer(folder.resolve("customer.json"));
     OrderRequest basket = customer.basket(fe1);
-    Customer owner = account("Olga", "RESTAURANT");
-    Customer courier = account("Cora", "COURIER");
-    Customer rival = account("Rita", "COURIER");
+    Customer owner = Customer.loggedIn("Olga", "RESTAURANT", fe1, folder);
+    Customer courier = Customer.loggedIn("Cora", "COURIER", fe1, folder);
+    Customer rival = Customer.loggedIn("Rita", "COURIER", fe1, folder);
     owner
         .through(fe1)
         .own(basket.restaurantId(), "Olga", "own", RunningCluster.KEY.linkCredential());
@@ -73,8 +72,8 @@ class InboxesTest {
 
   @Test
   void an_inbox_shows_a_new_message_and_that_it_was_read_elsewhere() throws Exception {
-    Customer ann = account("Ann", null);
-    Customer bob = account("Bob", null);
+    Customer ann = Customer.loggedIn("Ann", null, fe1, folder);
+    Customer bob = Customer.loggedIn("Bob", null, fe1, folder);
     Inbox inbox = new Inbox();
     try (LiveStream stream = ann.through(fe2).watch(WatchTarget.messages(true, inbox.seen::add))) {
       inbox.awaitEmpty();
@@ -109,13 +108,5 @@ class InboxesTest {
     void awaitFirst(String field, String value) throws InterruptedException {
       await(page -> page.path("items").path(0).path(field).asText().equals(value));
     }
-  }
-
-  private Customer account(String name, String role) {
-    Customer person = new Customer(folder.resolve(name + ".json"));
-    Calls calls = person.through(fe1);
-    calls.create(name, PASSWORD, role, "create", RunningCluster.KEY.linkCredential());
-    calls.logIn(name, PASSWORD);
-    return person;
   }
 }

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.client.ClientFixture;
 import grapevine.common.security.ClusterKey;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -69,8 +66,7 @@ class InvitedFrontEndTest {
     }
   }
 
-  private static int readiness(String frontEnd) throws Exception {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(frontEnd + "/readyz")).build();
-    return RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+  private static int readiness(String frontEnd) {
+    return PlainHttp.get(frontEnd + "/readyz").statusCode();
   }
 }

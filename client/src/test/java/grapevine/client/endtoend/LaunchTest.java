@@ -17,9 +17,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +143,7 @@ class LaunchTest {
     standIn.destroyForcibly();
     await().until(() -> launch(0, "--status").contains("Not running: standin"));
     launch(0, "--detach");
-    assertThat(post(page, "card=accepted")).isEqualTo(303);
+    assertThat(PlainHttp.postForm(page, "card=accepted").statusCode()).isEqualTo(303);
 
     await().until(() -> repeated(() -> customer.statusOf(frontEnd, order)), "PLACED"::equals);
     String key = Files.readString(data.resolve("standin/key")).strip();
@@ -162,21 +159,9 @@ class LaunchTest {
     }
   }
 
-  private static int post(String url, String form) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url))
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form))
-            .build();
-    return RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-  }
-
-  private static int eventsDelivered(String standIn, String key) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(standIn + "/control/status"))
-            .header("Authorization", "Bearer " + key)
-            .build();
-    String status = RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+  private static int eventsDelivered(String standIn, String key) {
+    String status =
+        PlainHttp.send(PlainHttp.request(standIn + "/control/status").header("Authorization", "Bearer " + key)).body();
     return Json.read(status, JsonNode.class).at("/events/delivered").asInt();
   }
 

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The live views of kitchens and couriers, against a real cluster.
  */
 class LiveViewsTest {
-  private static final String PASSWORD = "correct horse";
   private static final String DURHAM = "DH1 3LE";
   private static final String NEWCASTLE = "NE1 7RU";
   private static final String PLYMOUTH = "PL4 8AA";
@@ -248,10 +247,6 @@ class LiveViewsTest {
   }
 
   private static Customer account(String name, String role) {
-    Customer person = new Customer(folder.resolve(name + ".json"));
-    Calls calls = person.through(cluster.frontEnd(1));
-    calls.create(name, PASSWORD, role, "create", RunningCluster.KEY.linkCredential());
-    calls.logIn(name, PASSWORD);
-    return person;
+    return Customer.loggedIn(name, role, cluster.frontEnd(1), folder);
   }
 }

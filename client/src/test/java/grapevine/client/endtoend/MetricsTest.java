@@ -4,8 +4,6 @@ import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -90,11 +88,11 @@ class MetricsTest {
   @Test
   void metrics_need_the_clusters_key() {
     for (String process : new String[] {cluster.replica("rm1"), cluster.frontEnd(1)}) {
-      HttpResponse<String> refused = send(request(process));
+      HttpResponse<String> refused = PlainHttp.send(request(process));
       assertThat(refused.statusCode()).isEqualTo(401);
       assertThat(refused.headers().firstValue("WWW-Authenticate")).contains("Bearer");
       assertThat(refused.body()).doesNotContain("grapevine_");
-      assertThat(send(request(process).header("Authorization", "Bearer wrong")).statusCode())
+      assertThat(PlainHttp.send(request(process).header("Authorization", "Bearer wrong")).statusCode())
           .isEqualTo(401);
     }
   }
@@ -102,8 +100,8 @@ class MetricsTest {
   @Test
   void a_problem_is_counted_by_its_code_and_never_by_its_path() {
     String frontEnd = cluster.frontEnd(1);
-    send(HttpRequest.newBuilder(URI.create(frontEnd + "/v1/secret")));
-    send(HttpRequest.newBuilder(URI.create(frontEnd + "/v1/restaurants?postcode=nowhere")));
+    PlainHttp.get(frontEnd + "/v1/secret");
+    PlainHttp.get(frontEnd + "/v1/restaurants?postcode=nowhere");
 
     // The answer can arrive before it is counted.
     await()
@@ -119,7 +117,7 @@ class MetricsTest {
 
   private String scrape(String process) {
     HttpResponse<String> answer =
-        send(request(process).header("Authorization", RunningCluster.KEY.linkAuthorization()));
+        PlainHttp.send(request(process).header("Authorization", RunningCluster.KEY.linkAuthorization()));
     assertThat(answer.statusCode()).isEqualTo(200);
     assertThat(answer.headers().firstValue("Content-Type").orElseThrow())
         .startsWith("text/plain; version=0.0.4");
@@ -127,18 +125,7 @@ class MetricsTest {
   }
 
   private static HttpRequest.Builder request(String process) {
-    return HttpRequest.newBuilder(URI.create(process + "/metrics"));
-  }
-
-  private HttpResponse<String> send(HttpRequest.Builder request) {
-    try {
-      return RunningCluster.HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+    return PlainHttp.request(process + "/metrics");
   }
 
   /** The metrics with type and labels, without the separate maximum of each histogram. */

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new owner opens a restaurant from a file, and sells a dish with a size and an extra. */
 class OnboardingTest {
-  private static final String PASSWORD = "correct horse";
   private static final String MENU =
       """
       Section,Dish,Size,Price,Allergens
@@ -37,7 +36,7 @@ class OnboardingTest {
   @Test
   void an_owner_moves_in_with_a_file_and_sells_a_dish_with_a_size_an_extra_and_an_allergen()
       throws Exception {
-    Calls kitchen = owner().through(fe1);
+    Calls kitchen = Customer.loggedIn("Nonna", "RESTAURANT", fe1, folder).through(fe1);
     String id =
         kitchen
             .open(json("{'name':'Nonna','postcode':'dh1 3le','cuisines':['pizza']}"), "open")
@@ -104,14 +103,6 @@ class OnboardingTest {
     };
     return customer.through(fe2).restaurants(search).json().path("items").findValues("id").stream()
         .anyMatch(each -> each.asText().equals(id));
-  }
-
-  private Customer owner() {
-    Customer owner = new Customer(folder.resolve("owner.json"));
-    Calls calls = owner.through(fe1);
-    calls.create("Nonna", PASSWORD, "RESTAURANT", "create", RunningCluster.KEY.linkCredential());
-    calls.logIn("Nonna", PASSWORD);
-    return owner;
   }
 
   private static ObjectNode json(String text) throws Exception {

@@ -14,10 +14,6 @@ import grapevine.standin.Call;
 import grapevine.standin.Mishaps.Mishap;
 import grapevine.standin.Payment;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -246,17 +242,8 @@ class OthersBugsTest {
           .post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'Cold'}", "cold");
     }
 
-    private void payOn(String page) throws IOException, InterruptedException {
-      HttpRequest form =
-          HttpRequest.newBuilder(URI.create(page))
-              .header("Content-Type", "application/x-www-form-urlencoded")
-              .POST(HttpRequest.BodyPublishers.ofString("card=accepted"))
-              .build();
-      assertThat(
-              HttpClient.newHttpClient()
-                  .send(form, HttpResponse.BodyHandlers.discarding())
-                  .statusCode())
-          .isEqualTo(303);
+    private void payOn(String page) {
+      assertThat(PlainHttp.postForm(page, "card=accepted").statusCode()).isEqualTo(303);
     }
   }
 }

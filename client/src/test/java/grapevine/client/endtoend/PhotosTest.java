@@ -9,7 +9,6 @@ import grapevine.common.Json;
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.replica.photo.RestoredPhotos;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -58,21 +57,20 @@ class PhotosTest {
   @Test
   void an_upload_that_only_one_of_three_disks_takes_is_refused() throws Exception {
     try (RunningCluster cluster = new RunningCluster(folder.resolve("old"), 3, 1)) {
-      HttpRequest upload =
-          HttpRequest.newBuilder(URI.create(cluster.frontEnd(1) + BURGER + "/photos"))
+      HttpRequest.Builder upload =
+          PlainHttp.request(cluster.frontEnd(1) + BURGER + "/photos")
               .header("Authorization", operator(cluster).authorization())
               .header("Content-Type", "image/png")
-              .POST(HttpRequest.BodyPublishers.ofByteArray(OldReleaseUser.picture(0x228822)))
-              .build();
+              .POST(HttpRequest.BodyPublishers.ofByteArray(OldReleaseUser.picture(0x228822)));
       Path obstacle = Files.createFile(folder.resolve("old/rm2/photos"));
       Files.createFile(folder.resolve("old/rm3/photos"));
 
-      HttpResponse<String> refused = send(upload);
+      HttpResponse<String> refused = PlainHttp.send(upload);
       assertThat(refused.statusCode()).isEqualTo(503);
       assertThat(refused.body()).contains("not saved", "two disks");
 
       Files.delete(obstacle);
-      String picture = Json.read(send(upload).body(), JsonNode.class).path("picture").asText();
+      String picture = Json.read(PlainHttp.send(upload).body(), JsonNode.class).path("picture").asText();
       assertThat(file("old", "rm1", picture)).exists();
       assertThat(file("old", "rm2", picture)).exists();
     }
@@ -145,22 +143,17 @@ class PhotosTest {
     return folder.resolve(Path.of(cluster, member, "photos", hash.substring(0, 2), hash));
   }
 
-  private static int retire(RunningCluster cluster, String name) throws Exception {
-    return send(HttpRequest.newBuilder(URI.create(cluster.replica("rm2") + "/admin/retire"))
+  private static int retire(RunningCluster cluster, String name) {
+    return PlainHttp.send(PlainHttp.request(cluster.replica("rm2") + "/admin/retire")
             .header("Authorization", RunningCluster.KEY.linkAuthorization())
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"%s\"}".formatted(name)))
-            .build())
+            .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"%s\"}".formatted(name))))
         .statusCode();
-  }
-
-  private static HttpResponse<String> send(HttpRequest request) throws Exception {
-    return RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.ofString());
   }
 
   private static HttpResponse<byte[]> fetch(String frontEnd, String picture) throws Exception {
     return RunningCluster.HTTP.send(
-        HttpRequest.newBuilder(URI.create(frontEnd + picture + "/small")).build(),
+        PlainHttp.request(frontEnd + picture + "/small").build(),
         HttpResponse.BodyHandlers.ofByteArray());
   }
 }

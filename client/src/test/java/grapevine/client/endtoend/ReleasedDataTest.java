@@ -8,10 +8,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -93,10 +90,7 @@ class ReleasedDataTest {
                         DataLossFinder.between(seen, resident.get(path), person.getKey() + ": " + path)));
       }
       for (String photo : photosIn(people)) {
-        HttpRequest request =
-            HttpRequest.newBuilder(URI.create(frontEnd + photo + "/small")).build();
-        if (RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()
-            != 200) {
+        if (PlainHttp.get(frontEnd + photo + "/small").statusCode() != 200) {
           losses.add(photo + " is gone");
         }
       }

@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import grapevine.api.internal.RequestFailed;
-import grapevine.client.admin.BackupFile;
-import grapevine.common.snapshot.SnapshotDownload;
-import grapevine.common.tls.ClusterTls;
 import grapevine.database.ClusterRestore;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.protocol.MemberId;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,13 +35,7 @@ class RestoreTest {
       kept = guest.order(fe1, basket, "kept", 2);
       cluster.awaitConvergence();
       guest.awaitSettled(fe1, kept);
-      new BackupFile(backup, false)
-          .fetch(
-              URI.create(cluster.replica("rm2")),
-              List.of(),
-              ClusterTls.ofOperator(RunningCluster.KEY),
-              SnapshotDownload.Progress.NONE,
-              SnapshotDownload.Progress.NONE);
+      cluster.backUp("rm2", backup);
       lost = guest.order(fe1, basket, "lost", 2);
       ann.order(fe1, basket, "lost-too", 2);
       assertThat(guest.statusOf(fe1, lost)).isEqualTo("PLACED");

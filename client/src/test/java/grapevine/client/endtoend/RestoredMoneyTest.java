@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Answer;
-import grapevine.client.admin.BackupFile;
 import grapevine.common.Json;
-import grapevine.common.snapshot.SnapshotDownload;
-import grapevine.common.tls.ClusterTls;
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
 import grapevine.standin.Call;
@@ -19,7 +16,6 @@ import grapevine.standin.StandIn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,13 +72,7 @@ class RestoredMoneyTest {
       refunded = cooked(held());
       refundedAgain = cooked(held());
       cluster.awaitConvergence();
-      new BackupFile(backup, false)
-          .fetch(
-              URI.create(cluster.replica("rm1")),
-              List.of(),
-              ClusterTls.ofOperator(RunningCluster.KEY),
-              SnapshotDownload.Progress.NONE,
-              SnapshotDownload.Progress.NONE);
+      cluster.backUp("rm1", backup);
       stripe.events().setMode(Events.Mode.SEND);
       cooked(held);
       refund(refunded, "DONE");

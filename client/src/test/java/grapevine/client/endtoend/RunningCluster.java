@@ -3,6 +3,9 @@ package grapevine.client.endtoend;
 import static grapevine.client.endtoend.Polling.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.tls.ClusterTls;
+import grapevine.common.snapshot.SnapshotDownload;
+import grapevine.client.admin.BackupFile;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.net.AddressRange;
@@ -274,6 +277,17 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     for (FrontEndProcess frontEnd : frontEnds.stream().filter(Objects::nonNull).toList()) {
       await().ignoreExceptions().until(() -> view(frontEnd.url()), holds);
     }
+  }
+
+  /** Downloads a backup from this replica manager into a new file. */
+  void backUp(String name, Path file) throws Exception {
+    new BackupFile(file, false)
+        .fetch(
+            URI.create(replica(name)),
+            List.of(),
+            ClusterTls.ofOperator(KEY),
+            SnapshotDownload.Progress.NONE,
+            SnapshotDownload.Progress.NONE);
   }
 
   /** The cluster as this front end sees it. */

@@ -61,16 +61,16 @@ final class PipedInput implements LineSource {
   }
 
   @Override
-  public Typed typedWithin(Duration duration) {
+  public PendingInput typedWithin(Duration duration) {
     awaitLine(duration.toMillis());
     if (head == null) {
-      return Typed.NOTHING;
+      return PendingInput.NOTHING;
     }
     if (head.filter("?"::equals).isPresent()) {
       head = null;
-      return Typed.HELP;
+      return PendingInput.HELP;
     }
-    return Typed.ANYTHING;
+    return PendingInput.ANYTHING;
   }
 
   private Optional<String> peek() {

@@ -144,19 +144,19 @@ public final class LineEditor implements LineSource {
   }
 
   @Override
-  public Typed typedWithin(Duration duration) {
+  public PendingInput typedWithin(Duration duration) {
     try {
       int first = terminal.reader().read(Math.max(1, duration.toMillis()));
       if (first == NonBlockingReader.READ_EXPIRED) {
-        return Typed.NOTHING;
+        return PendingInput.NOTHING;
       }
       // The terminal sends whole lines.
       for (int c = first; c >= 0 && c != '\n' && c != '\r'; ) {
         c = terminal.reader().read(1);
       }
-      return first == '?' ? Typed.HELP : Typed.ANYTHING;
+      return first == '?' ? PendingInput.HELP : PendingInput.ANYTHING;
     } catch (IOException e) {
-      return Typed.ANYTHING; // a lost terminal is the end of input
+      return PendingInput.ANYTHING; // a lost terminal is the end of input
     }
   }
 

@@ -17,7 +17,7 @@ class JsonCodecTest {
   void every_string_is_printable_wherever_it_stands() {
     String json = "{'word':'a#','list':['b#'],'map':{'c#':'d#'},'note':'e#\\nf'}";
 
-    Texts read = Codec.read(json.replace('\'', '"').replace("#", "\\u001b"), Texts.class);
+    Texts read = JsonCodec.read(json.replace('\'', '"').replace("#", "\\u001b"), Texts.class);
 
     assertThat(read)
         .isEqualTo(new Texts("a", List.of("b"), Map.of("c", "d"), new FreeText("e\u001b\nf")));
@@ -29,7 +29,7 @@ class JsonCodecTest {
   @ValueSource(
       strings = {"{\"later\":[1]}", "{\"word\":null,\"list\":null,\"map\":null,\"note\":null}"})
   void what_another_release_does_not_send_is_empty(String json) {
-    assertThat(Codec.read(json, Texts.class))
+    assertThat(JsonCodec.read(json, Texts.class))
         .isEqualTo(new Texts("", List.of(), Map.of(), new FreeText("")));
   }
 
@@ -37,7 +37,7 @@ class JsonCodecTest {
   @ValueSource(strings = {"null", "[]", "{\"list\":7}"})
   void json_of_another_shape_is_not_an_answer(String json) {
     assertThat(
-            catchThrowableOfType(GrapevineException.class, () -> Codec.read(json, Texts.class))
+            catchThrowableOfType(GrapevineException.class, () -> JsonCodec.read(json, Texts.class))
                 .code())
         .isEqualTo("NOT_AN_ANSWER");
   }

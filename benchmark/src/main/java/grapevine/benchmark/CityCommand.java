@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Open restaurants around one postcode and measure how long customers wait for lists and "
-          + "searches of them. Use a cluster of its own: the restaurants stay.",
+          + "searches of them. Use a separate cluster, because the restaurants are not removed afterwards.",
       ""
     },
     footerHeading = "%nExample:%n",

@@ -11,19 +11,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "grapevine check erase",
     description = {
-      "Customers with marked names and phones order, and half of them ask to be erased. Then no "
-          + "file may hold a mark of theirs, and the others must have lost nothing. It takes over "
-          + "a restaurant of the demo, so use it only on a cluster for tests, as faults/erase.sh does.",
+      "Customers with unique names and phone numbers order, and half of them request erasure. Then no "
+          + "file may contain their data, and the others must have lost nothing. The check takes over "
+          + "a demo restaurant, so run it only on a test cluster, as faults/erase.sh does.",
       ""
     },
     footer = {
       "",
-      "Exit codes: 0 nothing is wrong; 1 something erased was found again, something else was",
-      "lost, or too few were erased; 2 wrong arguments."
+      "Exit codes: 0 nothing is wrong; 1 erased data was found again, other data was",
+      "lost, or too few customers were erased; 2 wrong arguments."
     })
 public final class EraseMain extends CheckCommand {
   /** Long enough for hashing a password. */
-  private static final Duration TRY_MAX = Duration.ofSeconds(25);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(25);
 
   @Mixin private final LoadOptions load = new LoadOptions();
 
@@ -31,21 +31,21 @@ public final class EraseMain extends CheckCommand {
       names = "--data",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "has cluster.key, the directories rm1, rm2, ... and the logs; all is searched")
+      description = "directory to search, with cluster.key, the directories rm1, rm2, ... and the logs")
   private Path data;
 
   @Option(
       names = "--rounds",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "a file N in it begins round N; N.STAGE appears when an erasure has that stage")
+      description = "creating the file N here starts round N; N.STAGE appears when an erasure reaches that stage")
   private Path rounds;
 
   @Override
   boolean check() throws InterruptedException {
-    require(load.control != null, "--control is required, because only it ends the load");
+    require(load.control != null, "--control is required, because nothing else ends the load");
     require(Files.isDirectory(rounds), "--rounds must be a directory");
-    Settings settings = load.settings(this, 1, 0, 0, TRY_MAX, false);
+    Settings settings = load.settings(this, 1, 0, 0, ATTEMPT_TIMEOUT, false);
     EraseFindings findings =
         new EraseRun(settings, new MarkSearch(data), rounds, () -> Stage.in(load.control))
             .go(credential(data.resolve("cluster.key")), load.progressFile()::write);

@@ -86,7 +86,7 @@ final class EraseRun {
     try {
       passersBy.get();
     } catch (ExecutionException e) {
-      findings.violation("the passers-by could not go on: " + e.getCause());
+      findings.violation("the background customers could not continue: " + e.getCause());
     }
     readBack();
     return findings;

@@ -16,20 +16,20 @@ import picocli.CommandLine.Option;
     name = "grapevine check",
     description = {
       "Act as customers of a running cluster, record every answer, and read everything back at the "
-          + "end, to find writes that were lost, done twice or shown out of sequence.",
+          + "end, to find writes that were lost, duplicated or shown out of order.",
       ""
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine check --front-ends http://127.0.0.1:8080 --seconds 30",
       "  grapevine check --front-ends http://127.0.0.1:8080,http://127.0.0.1:8081 --json",
-      "  grapevine check race --help        many clients compete for the same things",
+      "  grapevine check race --help        many clients compete for limited resources",
       "  grapevine check pay --help         customers pay through the stand-in for Stripe",
       "  grapevine check erase --help       customers are erased, and their files searched",
-      "  grapevine check requests --help    send requests that are made from the contract",
+      "  grapevine check requests --help    fuzz the API with generated requests",
       "",
       "The load ends after --seconds, on TERM or on Ctrl-C.",
-      "Exit codes: 0 nothing is wrong; 1 writes were lost, duplicated or shown out of sequence,",
+      "Exit codes: 0 nothing is wrong; 1 writes were lost, duplicated or shown out of order,",
       "the replica managers did not become equal, or there were too few writes; 2 wrong arguments."
     })
 public final class FaultsMain extends CheckCommand {
@@ -45,7 +45,7 @@ public final class FaultsMain extends CheckCommand {
       names = "--sessions",
       defaultValue = "9",
       paramLabel = "N",
-      description = "customers' sessions at the same time (default: ${DEFAULT-VALUE})")
+      description = "number of concurrent customer sessions (default: ${DEFAULT-VALUE})")
   private int sessions;
 
   @Option(
@@ -58,12 +58,12 @@ public final class FaultsMain extends CheckCommand {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "repeats the same choices of all sessions (default: random)")
+      description = "random seed for the choices of all sessions (default: random)")
   private Long seed;
 
   @Option(
       names = "--disks-fail",
-      description = "disks are lost: a write acknowledged on only one disk may be missing")
+      description = "expect lost disks: a write acknowledged on only one disk may be missing")
   private boolean doDisksFail;
 
   @Option(names = "--json", description = "print the result as JSON")

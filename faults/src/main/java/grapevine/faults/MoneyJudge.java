@@ -46,7 +46,7 @@ final class MoneyJudge {
     }
     for (String id : strangers) {
       if (heldPence(id) + takenPence(id) > refundedPence(id)) {
-        add(Wrong.KEPT_WITHOUT_FOOD, id, "Stripe has money for an order that nobody knows");
+        add(Wrong.KEPT_WITHOUT_FOOD, id, "Stripe has money for an unknown order");
       }
     }
   }
@@ -140,7 +140,7 @@ final class MoneyJudge {
             (refund, pence) -> {
               long given = made.getOrDefault(refund, 0L);
               if (given != pence) {
-                String what = "a refund of " + pence + "p has given back " + given + "p";
+                String what = "a refund of " + pence + "p has refunded " + given + "p";
                 add(given < pence ? Wrong.LOST : Wrong.TWICE, id, what);
               }
             });

@@ -12,9 +12,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "grapevine check pay",
     description = {
-      "Customers pay online, a kitchen cooks or refuses, and its owner refunds. At the end the "
-          + "ledger of the stand-in for Stripe must agree with all that they were told. It takes "
-          + "over a restaurant of the demo, so use it only on a cluster for tests, as faults/pay.sh does.",
+      "Customers pay online, a kitchen cooks or rejects the orders, and its owner issues refunds. At the end the "
+          + "ledger of the Stripe stand-in must match every response that they got. The check takes "
+          + "over a demo restaurant, so run it only on a test cluster, as faults/pay.sh does.",
       ""
     },
     footer = {
@@ -26,7 +26,7 @@ public final class PayMain extends CheckCommand {
   private static final int CUSTOMERS = 12;
 
   /** Long enough for hashing the owner's password. */
-  private static final Duration TRY_MAX = Duration.ofSeconds(25);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(25);
 
   @Mixin private final LoadOptions load = new LoadOptions();
 
@@ -55,15 +55,15 @@ public final class PayMain extends CheckCommand {
       names = "--refunds",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "gets a file PORT.NUMBER while a refund waits for a front end's answer")
+      description = "directory that contains a file PORT.NUMBER while a refund request is in flight")
   private Path refunds;
 
   @Override
   boolean check() throws InterruptedException {
-    require(load.control != null, "--control is required, because only it ends the load");
+    require(load.control != null, "--control is required, because nothing else ends the load");
     require(stripeUrl.matches("http://[^\\s/]+"), "give --stripe-url as http://HOST:PORT");
     require(Files.isDirectory(refunds), "--refunds must be a directory");
-    Settings settings = load.settings(this, CUSTOMERS, 0, 0, TRY_MAX, false);
+    Settings settings = load.settings(this, CUSTOMERS, 0, 0, ATTEMPT_TIMEOUT, false);
     StandInClient standIn = new StandInClient(stripeUrl, key(), settings.patience());
     FrontEndCalls calls = new AnnouncedRefunds(settings.timeout(), refunds);
     PayReport report =

@@ -63,7 +63,7 @@ final class PayRun {
       threads.forEach(Thread::start);
       while (stage.get() != Stage.READ_BACK || threads.stream().anyMatch(Thread::isAlive)) {
         if (violations.remainingCapacity() == 0) {
-          throw new CannotRun("too many stories broke off; the first: " + violations.peek());
+          throw new CannotRun("too many payment scenarios were aborted; the first: " + violations.peek());
         }
         progress.accept(paid.get());
         TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -115,7 +115,7 @@ final class PayRun {
         boolean isAtRest = isStill(before);
         if (isLast || (judge.isGood() && isAtRest)) {
           if (!isAtRest) {
-            violations.offer("the calls of Stripe have not come to rest");
+            violations.offer("the cluster is still calling Stripe");
           }
           return new PayReport(judge, ledger, List.copyOf(violations), atLeast);
         }

@@ -32,7 +32,7 @@ final class QuarterContest {
     Basket.withLine(order, simpleDish(menu), 1);
     JsonNode quote = ask(owner, Call.ask("/v1/quotes", Json.bytes(order)));
     if (!quote.path("orderable").asBoolean()) {
-      throw new CannotRun("no quarter of an hour can be ordered: " + quote.path("issues"));
+      throw new CannotRun("no time slot can be ordered: " + quote.path("issues"));
     }
     return new QuarterContest(order.put("expectedTotalPence", quote.path("totalPence").asLong()));
   }

@@ -121,7 +121,7 @@ final class Race {
         }
       }
       if (!QuarterContest.isHelpful(contestant.answer(Prize.QUARTER).outcome())) {
-        wrong.add("client " + number + " was not told which quarter of an hour is free");
+        wrong.add("client " + number + " was not told which time slot is free");
       }
       int due = (has(contestant, Prize.PORTION) ? 1 : 0) + (has(contestant, Prize.QUARTER) ? 1 : 0);
       int orders = contestant.orders().orElse(-1);

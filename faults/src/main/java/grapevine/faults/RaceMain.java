@@ -12,9 +12,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "grapevine check race",
     description = {
-      "Many clients race for one delivery, one name, ten portions of one dish and the last place of "
-          + "a quarter of an hour. Exactly so many must win, all others must be refused, and a retry "
-          + "with the same key must get the same answer.",
+      "Many clients race for one delivery, one name, ten portions of one dish and the last order in "
+          + "a 15-minute slot. Each must go to exactly one client, all other clients must be refused, and a retry "
+          + "with the same idempotency key must get the same answer.",
       ""
     },
     footerHeading = "%nExample:%n",

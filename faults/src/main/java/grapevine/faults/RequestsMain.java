@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "grapevine check requests",
     description = {
-      "Send requests that are made from the contract, half of them with something wrong. Each must be "
-          + "answered, and no answer may have a status from 500 on that the contract does not name.",
+      "Send requests generated from the OpenAPI contract, half of them invalid. Each must be "
+          + "answered, and no answer may have a 5xx status that the contract does not list.",
       ""
     },
     footerHeading = "%nExample:%n",
@@ -55,21 +55,21 @@ public final class RequestsMain extends CheckCommand {
       names = "--requests",
       defaultValue = "100000",
       paramLabel = "N",
-      description = "how many to send (default: ${DEFAULT-VALUE})")
+      description = "number of requests to send (default: ${DEFAULT-VALUE})")
   private long requests;
 
   @Option(
       names = "--connections",
       defaultValue = "8",
       paramLabel = "N",
-      description = "connections at the same time (default: ${DEFAULT-VALUE})")
+      description = "number of concurrent connections (default: ${DEFAULT-VALUE})")
   private int connections;
 
   @Option(
       names = "--seed",
       defaultValue = "1",
       paramLabel = "N",
-      description = "decides what is sent (default: ${DEFAULT-VALUE})")
+      description = "random seed for the requests (default: ${DEFAULT-VALUE})")
   private long seed;
 
   @Override

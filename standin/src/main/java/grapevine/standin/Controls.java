@@ -24,7 +24,7 @@ record Controls(String key, Ledger ledger, Mishaps mishaps, Events events) {
       Controls need the header "Authorization: Bearer KEY". POST takes a form.
       ID is the id of an order, a session or a PaymentIntent.
         GET  /control/ledger         every payment, as one line of JSON
-        GET  /control/status         counts of calls and events, and who waits
+        GET  /control/status         counts of calls and events, and the stalled calls
         POST /control/pay, decline, lapse, duplicate, dispute, win-dispute,
              lose-dispute, fail-refund, finish-refund     id=ID
         POST /control/refund         id=ID&pence=N, as in the dashboard
@@ -32,11 +32,11 @@ record Controls(String key, Ledger ledger, Mishaps mishaps, Events events) {
         POST /control/next           call=open|read|expire|capture|cancel|refund|list
              &mishap=lose-answer|error-before|error-after|too-many|stall|stall-answer
         POST /control/service        is=up|down|still
-        POST /control/resume         stalled calls go on
+        POST /control/resume         continues the stalled calls
         POST /control/disconnect     account=ACCOUNT
-        POST /control/heal           ends all mishaps of calls
+        POST /control/heal           clears all faults injected into calls
         POST /control/events         mode=send|lose|repeat|hold
-        POST /control/skip           seconds=N; puts its clock forward
+        POST /control/skip           seconds=N; advances the stand-in's clock
       """;
 
   private static final long SKIP_SECONDS_MAX = 366 * 24 * 60 * 60L;

@@ -21,7 +21,7 @@ final class Form {
       String[] parts = pair.split("=", 2);
       String name = decode(parts[0]);
       if (parts.length < 2 || left.put(name, decode(parts[1])) != null) {
-        throw Refusal.invalid(null, "The parameter " + name + " has no value, or two.");
+        throw Refusal.invalid(null, "The parameter " + name + " must have exactly one value.");
       }
     }
   }

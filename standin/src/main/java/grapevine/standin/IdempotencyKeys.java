@@ -34,7 +34,7 @@ final class IdempotencyKeys {
    */
   synchronized Answer begin(String account, String key, byte[] digest, long nowMillis) {
     if (key.isEmpty() || key.length() > LENGTH_MAX) {
-      throw Refusal.invalid(null, "A key of idempotency has 1 to " + LENGTH_MAX + " characters.");
+      throw Refusal.invalid(null, "An idempotency key must have 1 to " + LENGTH_MAX + " characters.");
     }
     forgetOld(nowMillis);
     Use first = uses.putIfAbsent(account + " " + key, new Use(digest, nowMillis));
@@ -43,7 +43,7 @@ final class IdempotencyKeys {
     }
     if (!Arrays.equals(first.digest, digest)) {
       throw new Refusal(
-          400, "idempotency_error", null, "This key was first used with other parameters.");
+          400, "idempotency_error", null, "This idempotency key was first used with different parameters.");
     }
     if (first.answer == null) {
       throw Refusal.of(409, "idempotency_key_in_use", "A call with this key is still running.");

@@ -92,7 +92,7 @@ public final class Ledger {
 
   public synchronized Payment dispute(String id) {
     Payment payment = in(State.CAPTURED, id);
-    require(payment.dispute() == null, "charge_disputed", "The charge was disputed before.");
+    require(payment.dispute() == null, "charge_disputed", "The charge has already been disputed.");
     return keep(
         payment.with(new Payment.Dispute("needs_response", nowMillis())), "charge.dispute.created");
   }
@@ -158,7 +158,7 @@ public final class Ledger {
   synchronized Payment capture(String id, Long pence) {
     Payment held = in(State.HELD, id);
     long captured = pence == null ? held.terms().pence() : pence;
-    require(captured <= held.terms().pence(), "amount_too_large", "So much is not held.");
+    require(captured <= held.terms().pence(), "amount_too_large", "The amount is more than the authorized amount.");
     return keep(held.ended(State.CAPTURED, captured), "payment_intent.succeeded");
   }
 

@@ -27,14 +27,14 @@ public final class StandInMain implements Callable<Integer> {
       names = "--key-file",
       required = true,
       paramLabel = "FILE",
-      description = "the key that it accepts; make one up that begins with sk_test_")
+      description = "the API key that the stand-in accepts; make one up that begins with sk_test_")
   private Path keyFile;
 
   @Option(
       names = "--webhook-secret-file",
       required = true,
       paramLabel = "FILE",
-      description = "signs its events; make one up that begins with whsec_")
+      description = "the secret that signs webhook events; make one up that begins with whsec_")
   private Path secretFile;
 
   @Option(
@@ -42,7 +42,7 @@ public final class StandInMain implements Callable<Integer> {
       split = ",",
       paramLabel = "URL",
       description =
-          "where events go, as http://127.0.0.1:8080/v1/stripe/events; several take turns")
+          "webhook URL, such as http://127.0.0.1:8080/v1/stripe/events; several URLs are used in turn")
   private List<URI> webhook = List.of();
 
   @Option(

@@ -100,7 +100,7 @@ final class Connecting {
     evening.loop.runUntil(() -> running == 0 || failure != null, MILLIS_MAX);
     if (failure != null || running > 0) {
       throw new IOException(
-          "payments cannot be set up: " + (failure == null ? "it takes too long" : failure));
+          "payments cannot be set up: " + (failure == null ? "the setup timed out" : failure));
     }
   }
 }

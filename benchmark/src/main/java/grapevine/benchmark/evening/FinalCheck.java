@@ -114,7 +114,7 @@ final class FinalCheck {
   /** Says where a screen differs from the list that GET has returned; empty if nowhere. */
   static Optional<String> faultOf(Screen screen, List<SeenOrder> read, boolean hasMore) {
     if (!screen.hasList()) {
-      return Optional.of("has never got its list");
+      return Optional.of("never received its list");
     }
     List<SeenOrder> shown = screen.orders();
     for (int i = 0; i < Math.max(shown.size(), read.size()); i++) {

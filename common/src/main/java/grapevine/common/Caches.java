@@ -5,9 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.function.ToIntFunction;
 
 /**
- * Makes thread-safe caches of limited size. A full cache keeps what is used most often, so it may
- * drop a new entry at once. Use it only for values that can be computed again, and {@link LruMaps}
- * for limits and other state.
+ * Creates thread-safe caches of limited size. A full cache keeps its most frequently used entries, so it may evict a new entry immediately. Use these caches only for values that can be recomputed, and {@link LruMaps} for rate limits and other state.
  */
 public final class Caches {
   private Caches() {}

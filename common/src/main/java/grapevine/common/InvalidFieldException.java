@@ -1,6 +1,6 @@
 package grapevine.common;
 
-/** Thrown by the constructor of a record for a wrong field, so that the client learns which. */
+/** Thrown by a record's constructor when a field is invalid. The exception names the field, so that the error response can too. */
 public final class InvalidFieldException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

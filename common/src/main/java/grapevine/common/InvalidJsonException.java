@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 
 /**
- * Thrown for input that is not the JSON we asked for. {@link #code()} is one of API v1's codes, and
- * {@link #pointer()} is a JSON pointer to the place. The message never repeats the value, which may
+ * Thrown for input that is not valid JSON of the expected shape. {@link #code()} is one of the HTTP API's problem codes, and
+ * {@link #pointer()} is a JSON pointer to the invalid value. The message never repeats the value, which may
  * be private.
  */
 public final class InvalidJsonException extends RuntimeException {

@@ -14,7 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The only place where Jackson is configured. Strict on purpose: unknown and duplicate fields,
+ * The only place where Jackson is configured. Parsing is deliberately strict: unknown and duplicate fields,
  * nulls and strings in place of numbers, and trailing text are refused. Records are written in the
  * order of their components, so equal values have equal bytes.
  */

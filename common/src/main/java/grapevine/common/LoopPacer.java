@@ -5,10 +5,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Slows down a busy loop, so that it handles its inputs in batches. After a turn with several
- * inputs, the next turn begins no sooner than half a millisecond after that one began. The inputs
+ * Slows down a busy loop, so that it handles its inputs in batches. After an iteration with several inputs, the next iteration begins no sooner than half a millisecond after the previous one began. The inputs
  * that arrive meanwhile share a disk sync and network frames, each of which wakes threads in two
- * processes. After a turn with few inputs there is no delay. Not thread-safe: only the loop's
+ * processes. After an iteration with few inputs there is no delay. Not thread-safe: only the loop's
  * thread may use it.
  */
 public final class LoopPacer {

@@ -5,8 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Makes maps of limited size that drop the entry that was not used for longest. Unlike {@link
- * Caches}, they never drop a new entry, so a flood of other keys cannot easily reset a limit.
+ * Creates maps of limited size that evict the least recently used entry. Unlike {@link Caches}, these maps never evict a new entry, so a flood of other keys cannot easily reset a rate limit.
  */
 public final class LruMaps {
   private LruMaps() {}

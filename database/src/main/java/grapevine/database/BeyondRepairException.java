@@ -1,8 +1,7 @@
 package grapevine.database;
 
 /**
- * The damage may hide records that only this replica manager had. So no peer's snapshot is certain
- * to replace the database. Nothing was changed.
+ * Thrown when the damaged part of the database may contain records that only this replica manager had. Replacing the database with a peer's snapshot could lose those records, so the database is left unchanged.
  */
 public final class BeyondRepairException extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -22,8 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Starts a new cluster from a backup. Its replica managers have new identities, and nobody will
- * ever make records under the old ones again. So all records in the backup are executed, nothing is
+ * Starts a new cluster from a backup. Its replica managers have new identities, and the old identities will never create records again. So all records in the backup are executed, nothing is
  * left to gossip, and all members begin with the same state.
  */
 public final class ClusterRestore {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A damaged row of {@code operation} that {@link RowScrubber} found. If its checked column is damaged,
+ * A damaged row of {@code operation} that {@link RowScrubber} found. If the row's checksummed column is damaged,
  * a peer must send the operation. Otherwise only its lookup columns or indexes are damaged.
  *
  * @param intact the content of the checked column; null if that is damaged

@@ -1,8 +1,7 @@
 package grapevine.database;
 
 /**
- * A row read from disk is not the row that was written. Names the table and the key; nothing of the
- * row is used.
+ * Thrown when a row that was read from disk is corrupt. The message names the table and the key. No part of the row is used.
  */
 public final class DamagedRecordException extends RuntimeException {
   private static final long serialVersionUID = 1;

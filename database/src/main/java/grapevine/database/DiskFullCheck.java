@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Distinguishes a full disk from a failing one. A used-up quota counts as a full disk, because work
- * can also continue as soon as somebody makes room.
+ * can also continue as soon as space is freed.
  */
 public final class DiskFullCheck {
   /**

@@ -17,11 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings commits to the disk, in one of two ways. Nearly all are one row in the {@link LogTail},
- * and the {@link TableWriter} follows on its own thread. The others wait for that thread and are a
- * transaction of the database: those that change more than the log, and all below {@link
- * LogTail#LEVEL}. Such a transaction takes the tail's rows along. So the database alone is always
- * the whole state of some commit, and the tail continues it.
+ * Writes commits to disk in one of two ways. Most commits append one row to the {@link LogTail}, and the {@link TableWriter} updates the tables later on its own thread. A commit that changes more than the log, and every commit below feature level {@link LogTail#LEVEL}, waits for that thread and runs as a SQLite transaction. That transaction also moves the tail's rows into the database. So the database file always holds the complete state as of some commit, and the tail holds the later commits.
  *
  * <p>Used by the event loop.
  */

@@ -3,7 +3,7 @@ package grapevine.database;
 import grapevine.protocol.MemberId;
 import java.util.List;
 
-/** The member that owns the database: one row, or none in a copy. */
+/** The table that records which member owns the database. It has one row, or no row in a snapshot or backup. */
 record IdentityTable(SqliteConnection connection) {
   private static final String TABLE = "identity";
 

@@ -9,9 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings gigabytes to the disk in small pieces while SQLite writes them. The system would collect
- * them and write them at once, and every commit on that disk would wait for a second. Nothing
- * depends on these syncs, because SQLite makes its own. Thread-safe.
+ * Syncs large files to disk in small pieces while SQLite writes them. Otherwise the operating system would buffer gigabytes and flush them together, delaying every commit on that disk by a second. Durability does not depend on these syncs, because SQLite also syncs the files. Thread-safe.
  */
 final class IncrementalSync implements AutoCloseable {
   /** While the system frees gigabytes at once, every commit on that disk waits for seconds too. */

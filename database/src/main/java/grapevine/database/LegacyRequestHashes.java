@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Earlier releases have stored with each fact the hash of the request that wrote it. Anybody could
- * test a guess at that request with it. It is no part of the digest, so each member clears it by
- * itself. Only the first purge after a start searches. Used by whoever has the writing connection.
+ * Clears the request hashes that earlier releases stored with each fact. Such a hash could be used to confirm a guess at the content of an erased request. The hashes are not part of the state digest, so each member clears them independently. Only the first purge after a start searches for them. Used by the thread that owns the write connection.
  */
 final class LegacyRequestHashes {
   /** About a second's work, if every row has to be changed. */

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The update log on disk. Each commit adds one row, and the rows are numbered without gaps. The
+ * The update log on disk. Each commit adds one row (first to the {@link LogTail}, if that is in use), and the rows are numbered without gaps. The
  * second record of an update is stored as a stub that refers to the first. The oldest rows are
  * deleted when nothing in them is needed any more.
  */

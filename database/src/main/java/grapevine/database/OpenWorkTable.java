@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The lists of open work on disk. They are derived from the table of operations, and written in the
- * same transaction. So they need no version of the schema: earlier releases ignore them, and a mark
- * says which state they belong to.
+ * The on-disk index of open work, such as orders that are not finished. The index is derived from the table of operations and written in the same transaction. It needs no schema version: earlier releases ignore it, and a marker records which state it was built from.
  */
 record OpenWorkTable(SqliteConnection connection) {
   static final String TABLE = "open_work";

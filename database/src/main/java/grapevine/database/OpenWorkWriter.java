@@ -20,9 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps {@link OpenWorkTable} true. Usually it writes what has changed. It makes the lists again
- * from all rows if they belong to another state, as after an earlier release has run, or if damage
- * has made them wrong.
+ * Keeps {@link OpenWorkTable} up to date. Usually it writes only the changes. It rebuilds the index from all rows if the index is damaged or was built from a different state, for example after an earlier release has run.
  */
 final class OpenWorkWriter {
   private static final int ROWS_AT_ONCE = 1_000;

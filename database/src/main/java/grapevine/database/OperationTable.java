@@ -21,10 +21,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The executed operations on disk. The newest ones may still be only in memory.
+ * The executed operations on disk. The newest operations may still be only in memory.
  *
- * @param mayContain false if a call id is certainly not in the table. Most look-ups are for facts
- *     that nobody has left
+ * @param mayContain false if a call id is certainly not in the table. Most look-ups are for facts that were never written
  */
 record OperationTable(
     SqliteConnection connection, MemberDictionary members, Predicate<CallId> mayContain)

@@ -16,8 +16,7 @@ import java.util.function.Supplier;
 
 /**
  * Answers queries from committed states. Each query reads one state; queries that arrive together
- * can share it. Used by one thread, which never waits for the writer. An invalid query gets an
- * answer. A query that finds a damaged row or a failing disk throws.
+ * can share it. Used by one thread, which never waits for the writer. An invalid query gets an answer instead of an exception. A query throws an exception if it finds a damaged row or a failing disk.
  */
 public final class QueryReader implements CommittedStates {
   private static final int ATTEMPTS_MAX = 2_000;

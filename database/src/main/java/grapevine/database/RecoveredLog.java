@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Collects the records of the log at a start, and checks that none is missing. */
+/** Collects the records of the log at startup, and checks that none is missing. */
 final class RecoveredLog {
   private final TreeMap<MemberId, List<LogRecord>> byOrigin = new TreeMap<>();
 

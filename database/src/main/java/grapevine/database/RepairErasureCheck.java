@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Finds out whether a peer's copy of a row is on the same side of all erasures as a damaged row
- * here (R30). Otherwise it would bring personal data back, or break the digest.
+ * Checks that a peer's copy of a row has had the same erasures applied as the damaged local row (R30). Otherwise the repair would restore erased personal data, or make the state digest wrong.
  *
  * @param table the tables of the damaged row
  */

@@ -35,7 +35,7 @@ import java.util.function.LongSupplier;
  *
  * <p>A {@link #commit} writes everything since the last one as one row of the log. The tables are
  * updated later, once for many commits. Until then, new rows of the state are in memory. After a
- * crash their records are executed again from the log. {@link DiskWriter} tells how.
+ * crash their records are executed again from the log. See {@link DiskWriter} for details.
  */
 public final class ReplicaDatabase implements Journal, AutoCloseable {
   private final DatabaseFile file;

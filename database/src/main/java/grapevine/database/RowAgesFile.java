@@ -12,8 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what retention knows about the age of rows, so that a restart need not read them all again.
- * An outdated or lost file only costs reading. But it refers to rows by their sequence numbers, so
+ * Saves the row ages that the data retention job has collected, so that the job need not scan all rows after a restart. An outdated or lost file only causes extra reads. But the file refers to rows by their sequence numbers, so
  * it must be deleted when the database is replaced.
  */
 public record RowAgesFile(Path directory, MemberId owner) {

@@ -14,8 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the rows of {@code operation}, {@code open_work} and {@code log} again, a few at a time,
- * and reports damaged ones. SQLite does not notice a flipped byte. Without this class, a row that
+ * Reads the rows of {@code operation}, {@code open_work} and {@code log} in the background, a few at a time, and reports damaged rows. SQLite does not notice a flipped byte. Without this class, a row that
  * nobody reads could stay damaged until the last good copy is gone. Used by one thread, with its
  * own connection. Keeps no read transaction open between calls.
  */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Reads from a damaged or outdated database what only this replica manager has: its identity,
+ * Reads from a damaged or outdated database the data that only this replica manager has: its identity,
  * members, counters and log. Everything else will come from a peer's snapshot ({@link
  * SnapshotInstall}). Locks the data directory until it is closed.
  */

@@ -5,11 +5,11 @@ import java.util.List;
 
 /**
  * The tables of {@code replica.db} and their version (PRAGMA user_version). A file of any released
- * version can be opened, and is brought up to date step by step. A new file begins with the first
+ * version can be opened, and is migrated one step at a time. A new file begins with the first
  * released version and takes the same steps, so there is only one way to each version. Every row
  * ends in its checksum.
  *
- * <p>A step waits until the cluster has agreed on its feature level (R26). So the program also
+ * <p>A migration step waits until the cluster has agreed on its feature level (R26). So the program also
  * works on files that still lack the newest steps.
  */
 record Schema(List<SchemaStep> steps) {

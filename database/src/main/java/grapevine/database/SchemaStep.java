@@ -3,7 +3,7 @@ package grapevine.database;
 import java.util.function.Consumer;
 
 /**
- * Changes a file of one schema version into one of the next. Never change a released step, because
+ * Migrates a database file from one schema version to the next. Never change a released step, because
  * it has already been applied to existing files.
  *
  * @param level the step runs when the cluster's feature level is at least this. Members of older

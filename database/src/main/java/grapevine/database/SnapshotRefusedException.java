@@ -1,6 +1,6 @@
 package grapevine.database;
 
-/** A snapshot cannot take the place of this database; nothing was changed. */
+/** Thrown when a peer's snapshot cannot safely replace this database. The database is left unchanged. */
 public final class SnapshotRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

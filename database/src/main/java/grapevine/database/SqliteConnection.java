@@ -20,9 +20,7 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * A connection for one thread at a time. It keeps its prepared statements. It closes every result,
- * because an open one pins a stale snapshot. A transaction begins with the first statement. On the
- * writer, every failure is final, except a full disk.
+ * A SQLite connection for one thread at a time. It caches its prepared statements. It closes every result set, because an open result set pins a stale snapshot. A transaction begins with the first statement. On the write connection, every failure except a full disk is permanent.
  */
 final class SqliteConnection implements AutoCloseable {
   /**

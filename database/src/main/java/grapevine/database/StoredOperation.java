@@ -15,8 +15,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Stores an executed operation in one column, which begins with a checksum. SQLite's driver asks
- * for the name of every column of every result. With twelve columns, that took longer than
- * everything else in a query.
+ * for the name of every column of every result. With twelve separate columns, reading those names would take longer than the rest of a query.
  */
 final class StoredOperation {
   static final String TABLE = "operation";

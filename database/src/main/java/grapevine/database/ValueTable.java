@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operation table, as the event loop reads it and the {@link TableWriter} writes it. Knows most
- * call ids that are not in the table.
+ * The operation table, as the event loop reads it and the {@link TableWriter} writes it. A Bloom filter answers most lookups of absent call ids without reading the disk.
  */
 final class ValueTable implements RowsOnDisk {
   private final OperationTable table;

@@ -1,7 +1,7 @@
 package grapevine.database;
 
 /**
- * Learns what a {@link ReplicaDatabase} has written. Called on the writer's thread, so it must not
+ * Is notified of each write of a {@link ReplicaDatabase}. The listener runs on the writer's thread, so it must not
  * block or throw.
  */
 public interface WriteListener {

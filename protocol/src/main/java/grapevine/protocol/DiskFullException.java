@@ -1,8 +1,7 @@
 package grapevine.protocol;
 
 /**
- * The disk has no room for a commit. Nothing of it was written and nothing of it is lost: the same
- * commit can be tried again, and succeeds once there is room.
+ * A commit failed because the disk is full. Nothing was written and nothing is lost: the same commit can be retried, and succeeds once disk space is free.
  */
 public final class DiskFullException extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -3,12 +3,11 @@ package grapevine.protocol;
 import java.util.List;
 
 /**
- * What a replica manager finds on its disk when it starts, beside the value and the executed
+ * What a replica manager finds on its disk when it starts, in addition to the value and the executed
  * operations: what {@link Effect.Save} wrote, and the log. A new database starts from {@link
  * #empty}.
  *
- * @param members as all have agreed, retired ones included; of the founders only those that were
- *     met (R16)
+ * @param members the agreed members, including retired ones; a founding member appears only after this member has heard from it (R16)
  * @param replica timestamps and counters
  * @param log all records that are not discarded, by origin and number
  */

@@ -4,8 +4,7 @@ import java.util.Optional;
 
 /**
  * The executed operations table: which call ids were executed here. It recognises a retry even
- * after the update's records were discarded. What {@link Value#apply} executes is in it at once, in
- * the open transaction of the step.
+ * after the update's records were discarded. An update appears in the table as soon as {@link Value#apply} executes it, within the step's open transaction.
  */
 public interface ExecutedOperations {
   Optional<Execution> find(CallId callId);

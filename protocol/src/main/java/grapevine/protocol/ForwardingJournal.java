@@ -2,7 +2,7 @@ package grapevine.protocol;
 
 import java.util.List;
 
-/** Passes everything on to another journal. A subclass overrides what it wants to see. */
+/** A {@link Journal} that delegates every call to another journal. A subclass overrides the methods that it wants to observe. */
 public abstract class ForwardingJournal implements Journal {
   private final Journal journal;
 

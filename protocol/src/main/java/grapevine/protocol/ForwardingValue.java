@@ -2,7 +2,7 @@ package grapevine.protocol;
 
 import java.util.Optional;
 
-/** Passes everything on to another value. A subclass overrides what it wants to see. */
+/** A {@link Value} that delegates every call to another value. A subclass overrides the methods that it wants to observe. */
 public abstract class ForwardingValue implements Value {
   private final Value value;
 

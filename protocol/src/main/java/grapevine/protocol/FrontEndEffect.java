@@ -2,7 +2,7 @@ package grapevine.protocol;
 
 import java.util.List;
 
-/** What the caller has to do for a front end, in order. */
+/** An action, such as sending a call or answering a client, that a {@link FrontEnd} returns from a step. The caller must carry out the effects in order. */
 public sealed interface FrontEndEffect {
   record Send(String replica, ReplicaCall call) implements FrontEndEffect {}
 

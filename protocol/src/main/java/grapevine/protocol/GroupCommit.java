@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Group commit, and with it the output rule (R8): nothing leaves the process before everything that
- * it reports is on the disk. The writes of a step go into the open transaction at once. Its other
- * effects wait until that transaction is committed, which may cover many steps.
+ * Commits the writes of many steps in one transaction, and enforces the output rule (R8): no message leaves the process before the data that it reports is on disk. A step's writes go into the open transaction immediately. The step's other effects wait until that transaction is committed.
  *
- * <p>The process and the simulator both use this class; the core knows nothing of it.
+ * <p>The process and the simulator both use this class; {@link ReplicaManager} does not depend on it.
  */
 public final class GroupCommit {
   private final Journal journal;

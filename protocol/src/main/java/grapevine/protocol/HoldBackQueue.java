@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The hold-back queue: calls that wait until what they depend on is executed here. It holds calls
- * only; records that are not ready wait in the {@link UpdateLog}.
+ * The hold-back queue: calls that wait until this replica manager has executed the updates that they depend on. The queue holds only calls; records that are not ready wait in the {@link UpdateLog}.
  *
- * <p>Its size is limited, and no call stays past its deadline, so a front end always gets an answer
+ * <p>The queue's size is limited, and no call stays past its deadline, so a front end always gets an answer
  * (invariant 6).
  */
 final class HoldBackQueue {

@@ -1,6 +1,6 @@
 package grapevine.protocol;
 
-/** Everything that can happen to a replica manager. */
+/** An input to the {@link ReplicaManager} state machine, such as a call, a gossip message or a clock tick. */
 public sealed interface Input {
   /** One unit of time has passed. All waits are counted in ticks. */
   record Tick() implements Input {}

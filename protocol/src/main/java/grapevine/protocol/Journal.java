@@ -3,7 +3,7 @@ package grapevine.protocol;
 import java.util.List;
 
 /**
- * The disk, as a replica manager writes to it. Everything written since the last commit is one open
+ * The interface through which a replica manager writes to its disk. Everything written since the last commit is one open
  * transaction, including what {@link Value} and {@link ExecutedOperations} wrote. A commit makes
  * all of it durable; a crash before the commit loses all of it.
  */

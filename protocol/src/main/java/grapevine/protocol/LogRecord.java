@@ -3,7 +3,7 @@ package grapevine.protocol;
 import java.util.Objects;
 
 /**
- * An update record: an update, and the dot that a replica manager gave it. It never changes: one
+ * An update record: an update, and the {@link Dot} (origin and sequence number) that a replica manager gave it. A record never changes: one
  * dot always means the same content (invariant 11). Each replica manager that accepts the same
  * update makes a record of its own, with another dot.
  */

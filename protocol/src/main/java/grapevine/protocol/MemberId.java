@@ -3,9 +3,7 @@ package grapevine.protocol;
 import java.util.Objects;
 
 /**
- * The identity of a replica manager: a name that an operator chose, and an incarnation that was
- * drawn when its database was created. After a lost disk the name may come back, but the
- * incarnation does not, so it is another member (R16).
+ * The identity of a replica manager: a name that an operator chose, and an incarnation, which is a random number chosen when its database was created. A replica manager that loses its disk may reuse its name, but gets a new incarnation and so counts as a different member (R16).
  *
  * <p>Comparable only to make iteration deterministic.
  */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client's call on its way through a front end: which replica managers were asked, what each
+ * The state of a client's call that a front end has not answered yet: which replica managers were asked, what each
  * answered, and how the call ends.
  */
 abstract sealed class PendingCall {

@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Forced updates on their way into the forced sequence. An update is proposed when everything that
- * it depends on is executed here, and as many other members hold that as may be lost (R22).
- * Otherwise the sequence could stop for ever, waiting for records that nobody has any more.
+ * The forced updates that wait to enter the forced sequence. An update is proposed only when the records that it depends on are executed here and stored on enough other members to survive the tolerated number of lost disks (R22). Otherwise the sequence could block forever, waiting for records that no member has any more.
  *
  * <p>The number of calls is limited, and no call stays past its deadline.
  */

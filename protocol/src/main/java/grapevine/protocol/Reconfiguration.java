@@ -3,9 +3,9 @@ package grapevine.protocol;
 import java.util.List;
 
 /**
- * The changes of members that members propose by themselves (R17). A joining member proposes to
+ * The membership changes that members propose automatically (R17). A joining member proposes to
  * become active. An active member proposes to retire a fenced one. A proposal may be lost, so it is
- * repeated. One too many has no effect.
+ * repeated. A duplicate proposal has no effect.
  */
 final class Reconfiguration {
   private final int repeatTicks;

@@ -10,8 +10,7 @@ import java.util.TreeSet;
  * A replica manager. It accepts updates, sends their records to its peers by gossip, executes all
  * records in causal order, and answers queries from a state that covers what the client has seen.
  *
- * <p>To accept an update means to log it, not to execute it. It is executed later, normally when
- * another member holds it too (R6a).
+ * <p>To accept an update means to log it, not to execute it. The update is executed later, normally when another member has stored it too (R6a).
  *
  * <p>One thread calls this class, one input at a time. The caller first writes what the returned
  * effects ask for, in the transaction that {@link Value} has written in, and commits it. Only then

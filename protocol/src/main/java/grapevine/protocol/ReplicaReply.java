@@ -1,7 +1,7 @@
 package grapevine.protocol;
 
 /**
- * The answer of a replica manager to a call. Every reply carries the highest lamport executed there
+ * The answer of a replica manager to a call. Every reply carries the highest Lamport timestamp that the replica manager has executed
  * (R9).
  */
 public sealed interface ReplicaReply {

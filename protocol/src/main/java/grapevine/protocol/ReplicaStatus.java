@@ -1,8 +1,7 @@
 package grapevine.protocol;
 
 /**
- * Whether a replica manager wants calls. Front ends prefer those whose status is declared first,
- * and never ask one that is OFFLINE.
+ * Whether a replica manager wants calls. Front ends prefer ACTIVE replica managers to OVERLOADED ones, and never ask one that is OFFLINE. The constants are declared in this order of preference.
  */
 public enum ReplicaStatus {
   ACTIVE,

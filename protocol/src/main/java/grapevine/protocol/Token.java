@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a session depends on (R3): the timestamp of everything that it was shown, and its own
- * acknowledged writes that it has not read back yet.
+ * A causal token, which names the updates that a client session depends on (R3). It holds the timestamp of everything that the session has read, and the session's acknowledged writes that it has not read back yet.
  *
- * <p>Only acknowledged writes enter a token. One without an acknowledgement may exist nowhere, and
- * a call that depends on it would wait in vain.
+ * <p>Only acknowledged writes enter a token. An unacknowledged write may not exist on any replica manager, so a call that depended on it could never proceed.
  */
 public record Token(VectorTimestamp vector, List<PendingWrite> pending, long lamport) {
   public static final int PENDING_MAX = 32;

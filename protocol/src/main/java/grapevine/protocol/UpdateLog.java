@@ -7,10 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The update log. For each origin it holds a run of records without a gap, from just above the
- * floor to the newest.
+ * The update log. For each origin it holds a run of records without a gap, from the oldest that is not discarded to the newest.
  *
- * <p>A record is found by its dot. Its call id is not enough: one update normally has two records,
+ * <p>A record is looked up by its dot (origin and sequence number). The call id is not enough: one update normally has two records,
  * and both must be kept (R10).
  */
 final class UpdateLog {

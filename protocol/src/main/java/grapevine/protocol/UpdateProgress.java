@@ -3,7 +3,7 @@ package grapevine.protocol;
 import java.util.List;
 
 /**
- * How far one replica manager has got with one update. For operators only: the protocol does not
+ * The progress of one update at one replica manager: logged, executed, or known to all members. For operators only: the protocol does not
  * use it.
  *
  * @param dots its records that are known here; empty if the call id is unknown

@@ -3,9 +3,9 @@ package grapevine.protocol;
 import java.util.Optional;
 
 /**
- * The replicated state. It writes into the open transaction of the step.
+ * The replicated state. Its changes go into the open transaction of the current step.
  *
- * <p>It must be deterministic: what it does depends only on its state and on the record (R9).
+ * <p>An implementation must be deterministic: the result of executing a record depends only on the current state and on that record (R9).
  * Records that do not depend on each other must give the same state whichever is executed first.
  */
 public interface Value {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code grapevine replica providers}: asks the external APIs once about a postcode, so that an
- * operator sees whether they answer from here. It belongs to no cluster and keeps nothing.
+ * operator sees whether they are reachable from this machine. The command needs no cluster and stores nothing.
  */
 @Command(
     name = "providers",

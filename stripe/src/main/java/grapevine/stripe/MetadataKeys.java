@@ -1,6 +1,6 @@
 package grapevine.stripe;
 
-/** The names under which Stripe keeps our ids. Several clusters may share one account. */
+/** The metadata keys under which Grapevine's ids are stored on Stripe objects. Several clusters may share one Stripe account. */
 final class MetadataKeys {
   static final String CLUSTER = "grapevine_cluster";
   static final String ORDER = "grapevine_order";

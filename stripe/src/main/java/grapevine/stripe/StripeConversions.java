@@ -6,7 +6,7 @@ import grapevine.ordering.payments.Statement;
 import grapevine.ordering.payments.Statement.Stage;
 import java.util.Map;
 
-/** Stripe's objects in the words of our book. */
+/** Converts Stripe's API objects into the types of Grapevine's payment ledger. */
 final class StripeConversions {
   private StripeConversions() {}
 

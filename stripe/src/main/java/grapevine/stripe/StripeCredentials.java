@@ -7,7 +7,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The secret key, and where it is sent. Nothing that this class prints or throws holds the key. */
+/** The Stripe secret key, and the base URL that it is sent to. The key never appears in this class's output or exceptions. */
 public final class StripeCredentials {
   private static final String FLAG = "--stripe-key-file";
 

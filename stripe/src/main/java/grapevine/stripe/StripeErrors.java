@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Says what an exception of the library means for a payment. The library's messages quote whole
- * answers, and Stripe's quote parts of the key. So no exception is passed on, not even as a cause.
+ * Translates exceptions of the Stripe library into payment failures. The library's messages quote whole responses, and Stripe's error messages quote parts of the secret key. So the original exception is never rethrown, not even as a cause.
  */
 final class StripeErrors {
   private static final Pattern KEY = Pattern.compile("\\b[srp]k_[\\w*.]+");

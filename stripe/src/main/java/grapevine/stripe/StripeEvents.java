@@ -14,8 +14,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /**
- * Checks that an event comes from Stripe, and takes only ids from it. Events repeat and arrive in
- * any order, so what they say about money is never used. Any thread may call it.
+ * Verifies the signature of a Stripe webhook event, and reads only ids from the event. Events can be duplicated and reordered, so their amounts and statuses are never used. Thread-safe.
  */
 public final class StripeEvents {
   /** Refuses every event. */

@@ -19,8 +19,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * Carries the calls of Stripe's library. The library's own transport has no limit for a whole call,
- * follows redirects, and tells Stripe the versions of the system and of Java.
+ * The HTTP transport for the Stripe library. It replaces the library's default transport, which has no overall timeout, follows redirects, and reports the operating system and Java versions to Stripe.
  */
 final class StripeHttpClient extends HttpClient {
   private static final long ANSWER_BYTES_MAX = 8 << 20;

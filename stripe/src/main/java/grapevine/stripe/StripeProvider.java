@@ -37,9 +37,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Stripe's hosted Checkout with a hold on a card. In a marketplace, each call names the
+ * Takes payments through Stripe's hosted Checkout, by placing a hold on the card and capturing it later. In a marketplace, each call names the
  * restaurant's account (Connect's direct charges). Each method makes one call, unless the payment
- * is disputed or has more than ten refunds. The outbox retries, so the library does not.
+ * is disputed or has more than ten refunds. The Stripe library's retries are turned off, because the outbox retries failed calls.
  */
 public final class StripeProvider implements PaymentProvider {
   /** A try reads, settles, refunds and may read again. That fits in the outbox's minute. */

@@ -1,5 +1,5 @@
 /**
- * All that knows Stripe's library. Replica managers call Stripe with the secret key. Front ends
- * only check its events, with the secrets of the webhook.
+ * The only package that uses the Stripe library. Replica managers call Stripe with the secret key. Front ends
+ * only verify Stripe's events, with the webhook signing secrets.
  */
 package grapevine.stripe;

@@ -7,8 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads what {@link ByteSink} wrote, and trusts nothing: it compares a length with the bytes that
- * are left before it allocates anything of that length.
+ * Reads what {@link ByteSink} wrote, and treats the input as untrusted. It checks each length against the remaining bytes before it allocates memory.
  */
 public final class ByteSource {
   static final int VARINT_BYTES_MAX = 10;

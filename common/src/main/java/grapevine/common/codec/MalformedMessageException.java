@@ -1,8 +1,7 @@
 package grapevine.common.codec;
 
 /**
- * Thrown for bytes that no correct program wrote: cut short, damaged, or beyond a limit. Nothing of
- * them was used.
+ * Thrown when encoded bytes are truncated, corrupt or over a size limit. No part of the message has been used.
  */
 public final class MalformedMessageException extends Exception {
   private static final long serialVersionUID = 1;

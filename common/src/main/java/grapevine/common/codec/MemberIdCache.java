@@ -4,9 +4,7 @@ import grapevine.protocol.MemberId;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * A cache of the members that were read last, found by their bytes. The same few come with every
- * message, and one object for each makes reading and comparing them cheap. The size is fixed: a new
- * member takes the place of another. Names beyond ASCII are not found. Thread-safe: a race costs at
+ * A cache of recently decoded member ids, keyed by their encoded bytes. Every message contains the same few member ids, and reusing one object for each makes decoding and comparing them cheap. The cache has a fixed size, so a new id may evict an older one. Names with non-ASCII characters always miss the cache. Thread-safe: a race costs at
  * most one more object.
  */
 final class MemberIdCache {

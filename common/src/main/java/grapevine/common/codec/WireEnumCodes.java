@@ -7,8 +7,7 @@ import grapevine.protocol.ReplicaStatus;
 import java.util.List;
 
 /**
- * The numbers that stand for enum values: their positions in these lists. Only add to the end of a
- * list, wherever the enum declares the new value.
+ * Maps enum values to the numbers that encode them: each value's position in one of these lists. Always append a new value to the end of its list, regardless of its position in the enum.
  */
 public final class WireEnumCodes {
   public static final List<Outcome> OUTCOMES =

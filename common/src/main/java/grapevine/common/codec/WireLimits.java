@@ -1,8 +1,7 @@
 package grapevine.common.codec;
 
 /**
- * The limits of everything that is encoded. They are the same for writer and reader, so what was
- * written can be read.
+ * The size limits of the binary encoding. The writer and the reader use the same limits, so every message that can be written can also be read.
  */
 public final class WireLimits {
   public static final int MEMBERS_MAX = 256;

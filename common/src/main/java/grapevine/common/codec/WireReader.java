@@ -22,8 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads what one {@link WireWriter} wrote. What a constructor would refuse is refused here first,
- * as malformed.
+ * Decodes the output of one {@link WireWriter}. A value that its constructor would reject is reported as a malformed message.
  */
 public final class WireReader {
   private static final int DOT_BYTES_MIN = 2;

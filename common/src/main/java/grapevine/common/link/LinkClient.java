@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The end of a link that opens it. It tries again for ever (R19), whatever the reason of a failure,
- * because processes start in any order and come back. What is sent while the link is down is lost.
+ * The client side of a link, which opens the connection. It reconnects forever after any kind of failure (R19), because processes start in any order and may restart. Messages that are sent while the link is down are lost.
  * One thread opens the connection and then watches it.
  */
 public final class LinkClient implements AutoCloseable {

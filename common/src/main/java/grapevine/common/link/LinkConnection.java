@@ -19,8 +19,7 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 import org.eclipse.jetty.websocket.api.exceptions.UpgradeException;
 
 /**
- * One attempt of a {@link LinkClient} to open a link, and the connection that comes of it. Used
- * once.
+ * One attempt of a {@link LinkClient} to open a link, and the resulting connection. An instance is never reused.
  *
  * <p>Any thread may notice that the connection has ended, but a sending thread never calls {@code
  * closed}: a sender must not wait for a callback. The lock puts the callbacks in order, and none

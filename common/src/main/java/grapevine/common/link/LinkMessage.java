@@ -12,7 +12,7 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 
-/** A message on a link. Any of them may be lost. */
+/** A message that one process sends to another over a link. Any message may be lost. */
 public sealed interface LinkMessage {
   record PeerGossip(Gossip gossip) implements LinkMessage {}
 

@@ -6,9 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that Jetty uses for links. In effect it is one, which waits for the sockets and
- * handles what comes in. It also does itself what Jetty would give to another thread: nothing that
- * happens on a link blocks, and to wake a thread costs more than to handle a frame.
+ * The threads that Jetty uses for links. In practice a single thread waits for the sockets and handles incoming frames. That thread also runs the tasks that Jetty would normally hand to another thread, because link handlers never block, and waking a thread costs more than handling a frame.
  */
 public final class LinkThreads implements Executor {
   private static final int THREADS_MAX = 16;

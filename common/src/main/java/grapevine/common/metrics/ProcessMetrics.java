@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 
 /**
  * The metrics of one process, including those that every process has: its JVM, its version, its
- * links. Keep the meters that you make in fields: to look one up by name costs more than to count.
- * Histograms have few buckets, with fixed bounds, so that those of all processes add up.
+ * links. Store each meter in a field, because looking it up by name costs more than updating it.
+ * Histograms have few buckets, with fixed bounds, so that the histograms of all processes can be summed.
  * Thread-safe.
  */
 public final class ProcessMetrics implements AutoCloseable {

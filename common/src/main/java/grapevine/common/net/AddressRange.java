@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One address, or all that begin with the same bits, such as 10.0.0.0/8.
+ * A single IP address, or a CIDR range such as 10.0.0.0/8.
  *
  * @param bits how many bits an address must have in common with the first one
  */

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a URL that a user has given leads. This never asks a name server, so whoever calls the URL
- * must bring the addresses of its name.
+ * The destination of a user-supplied URL, such as a webhook's. This class never does a DNS lookup, so the caller must supply the IP addresses of the host.
  *
  * @param host in lower case; an address has one spelling, without brackets
  */

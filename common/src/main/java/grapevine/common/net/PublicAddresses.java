@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Tells the addresses of the public internet from those that IANA keeps for special purposes. */
+/** Distinguishes public internet addresses from those that IANA reserves for special purposes. */
 public final class PublicAddresses {
   private static final int IPV4_BYTES = 4;
   private static final AddressRange GLOBAL_UNICAST = AddressRange.parse("2000::/3");

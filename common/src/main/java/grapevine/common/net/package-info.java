@@ -1,2 +1,2 @@
-/** Addresses on the network, and which of them the cluster may call for its users. */
+/** IP addresses, and the rules for which user-supplied URLs the cluster may call. */
 package grapevine.common.net;

@@ -19,7 +19,7 @@ import java.util.zip.ZipOutputStream;
 /**
  * The photos in a backup. They follow the database in the same file, as a ZIP archive with one
  * entry for each hash. SQLite ignores what follows its last page. So a backup is still a database,
- * and no replica manager needs room for a second copy of its photos.
+ * and no replica manager needs disk space for a second copy of its photos.
  */
 public final class BackupPhotos implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;

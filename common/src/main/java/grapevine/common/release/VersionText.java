@@ -2,7 +2,7 @@ package grapevine.common.release;
 
 import picocli.CommandLine.IVersionProvider;
 
-/** What the front end and the tools answer to {@code --version}. */
+/** The text that the front end and the command-line tools print for {@code --version}. */
 public final class VersionText implements IVersionProvider {
   @Override
   public String[] getVersion() {

@@ -23,8 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The secret that all processes of a cluster share. It is never used itself. Each purpose has its
- * own key, derived from it, so that what one purpose gives away is of no use to another.
+ * The secret that all processes of a cluster share. The cluster key is never used directly. A separate key is derived from it for each purpose, so that a leaked key is useless for any other purpose.
  */
 public final class ClusterKey {
   public static final int KEY_BYTES_MIN = 16;

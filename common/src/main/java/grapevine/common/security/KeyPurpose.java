@@ -4,8 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What keys are derived from the cluster key for. Their texts decide the keys, so they must never
- * change.
+ * The purposes for which keys are derived from the cluster key. Each purpose's text is an input to the key derivation, so it must never change.
  */
 public enum KeyPurpose {
   AUTHORITY("grapevine/authority/1"),

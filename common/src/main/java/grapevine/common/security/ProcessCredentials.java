@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What an invited process has in place of the cluster key: its own certificate, and only the keys
- * that its role needs. Nothing here opens another process, or lets an operator in.
+ * The credentials that an invited process has instead of the cluster key: its own certificate, and only the keys
+ * that its role needs. These credentials cannot be used to act as another process or as an operator.
  *
  * @param process whom it is for, such as "front end fe3"
  * @param linkDigest verifies the credential of operators, but does not reveal it

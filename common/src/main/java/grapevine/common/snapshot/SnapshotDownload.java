@@ -26,8 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Downloads a snapshot into a file. After a broken connection it continues where it stopped. It
- * accepts the result only if that has the announced checksum. The file is synced in the end.
+ * Downloads a snapshot into a file. If the connection breaks, the download resumes where it stopped. The file is accepted only if it has the checksum that the server announced, and is then synced to disk.
  */
 public final class SnapshotDownload {
   public static final String PATH = "/internal/snapshot";

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Runs a job again after each pause, or sooner if it is woken. Thread-safe. */
+/** Runs a job repeatedly with a pause between runs. Waking the job ends the pause early. Thread-safe. */
 final class RepeatingJob {
   private final String name;
   private final ScheduledExecutorService executor;

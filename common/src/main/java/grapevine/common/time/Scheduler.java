@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Runs the background work of one process. The process closes it, which ends all that work, so a
+ * Runs the background work of one process. Closing the scheduler stops all background work, so a
  * job needs no code to start or stop. Thread-safe.
  */
 public interface Scheduler extends AutoCloseable {

@@ -23,9 +23,7 @@ import okhttp3.tls.Certificates;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Verifies the certificates of a cluster's processes, and signs them if this process has the
- * cluster key, from which the authority's own key follows. So every process that has the cluster
- * key is the same authority, and none depends on another.
+ * Verifies the certificates of a cluster's processes, and signs them if this process has the cluster key. The authority's signing key is derived from the cluster key. So every process with the cluster key can act as the same certificate authority, independently of the others.
  */
 final class CertificateAuthority {
   /** A certificate is replaced after half of this time. */

@@ -15,7 +15,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import okhttp3.tls.HeldCertificate;
 
-/** Asks a replica manager to sign the certificate of this process. Waits for the answer. */
+/** Asks a replica manager to sign the certificate of this process. The call blocks until the response arrives. */
 public final class CertificateClient {
   private static final int CONNECT_MILLIS = 3_000;
   private static final int ANSWER_MILLIS = 10_000;

@@ -17,8 +17,7 @@ import java.util.function.LongSupplier;
 import okhttp3.tls.Certificates;
 
 /**
- * Signs certificates for invited processes, in a replica manager that has the cluster key. The
- * first one needs an invitation, the next ones the certificate before.
+ * Signs certificates for invited processes, in a replica manager that has the cluster key. A process needs an invitation to get its first certificate, and its current certificate to get a renewal.
  */
 public final class CertificateIssuer {
   /** Where replica managers are asked. */

@@ -13,8 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a new certificate for an invited process after half of its lifetime, and keeps it in the
- * file of its key. Does nothing in a process that has the cluster key.
+ * Renews the certificate of an invited process halfway through the certificate's lifetime, and saves the new one in the process's key file. Does nothing in a process that has the cluster key.
  */
 public final class CertificateRenewal {
   private static final Duration PAUSE = Duration.ofHours(1);

@@ -21,10 +21,7 @@ import javax.net.ssl.X509TrustManager;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Encrypts the connections between one process and the others, and proves to them who it is.
- * Releases before feature level {@value #LEVEL} cannot do that. Until the cluster agrees on that
- * level, connections with them are plain text, and the cluster's credential is enough. A
- * {@linkplain ClusterKey#isEncrypted marked} key rules that out from the start. Thread-safe.
+ * Encrypts the connections between one process and the others, and authenticates the process to them. Releases before feature level {@value #LEVEL} do not support TLS. Until the cluster agrees on that level, connections to those releases are unencrypted, and the cluster's credential is enough. A cluster key that is {@linkplain ClusterKey#isEncrypted marked as encrypted} forbids unencrypted connections from the start. Thread-safe.
  */
 public final class ClusterTls {
   /** From this feature level on, processes refuse connections that are not encrypted. */

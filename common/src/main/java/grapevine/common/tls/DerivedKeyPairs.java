@@ -17,7 +17,7 @@ import java.security.spec.EllipticCurve;
 import java.util.List;
 import javax.crypto.KeyAgreement;
 
-/** Makes a key pair for the curve P-256 from a secret: the same pair in every process. */
+/** Derives a P-256 key pair from a secret, so that every process with that secret gets the same pair. */
 final class DerivedKeyPairs {
   private static final String CURVE = "secp256r1";
 

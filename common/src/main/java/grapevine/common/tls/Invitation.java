@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * Lets one process into the cluster, for a short time. An operator makes it from the cluster key,
- * and types its code on the machine of the new process. Base64url of role, time, lifetime, the
+ * A short-lived code that allows one process to join the cluster. An operator creates the invitation with the cluster key,
+ * and types its code on the machine of the new process. The code is the base64url encoding of role, time, lifetime, the
  * fingerprint of the cluster's authority, name, and a MAC over all of it.
  *
  * @param fingerprint by which the new process knows the replica managers of its cluster

@@ -13,9 +13,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Shows the certificate of this process on new connections, and that of the authority. After half
- * of its lifetime, a process with the cluster key makes a new one. An invited process {@linkplain
- * #show gets} a new one from others.
+ * Presents this process's certificate and the authority's certificate on new TLS connections. A process with the cluster key renews its own certificate halfway through the certificate's lifetime. An invited process {@linkplain #show gets} its new certificate from a replica manager.
  */
 final class OwnCertificate extends X509ExtendedKeyManager {
   private static final String KEY_TYPE = "EC";

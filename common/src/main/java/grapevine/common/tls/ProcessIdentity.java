@@ -2,7 +2,7 @@ package grapevine.common.tls;
 
 import java.util.Objects;
 
-/** Who a process is, as its certificate says. */
+/** The role and name of a process, as stated in its certificate. */
 public record ProcessIdentity(Role role, String name) {
   /** What a process does in the cluster, which decides what the others let it do. */
   public enum Role {

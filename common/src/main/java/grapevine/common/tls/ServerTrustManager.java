@@ -8,8 +8,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Decides whether a server is trusted, however Java asks. Accepts no clients. Host names do not
- * matter: a certificate names a process.
+ * A base for TLS trust managers that applies one check to a server's certificate, whichever overload Java calls. It rejects all client certificates. Host names are not checked, because a certificate identifies a process and not a host.
  */
 abstract class ServerTrustManager extends X509ExtendedTrustManager {
   /**

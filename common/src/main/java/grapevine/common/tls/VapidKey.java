@@ -9,8 +9,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The key by which push services know the cluster (RFC 8292). A subscription is tied to it. It is
- * derived from the cluster key, so every process has the same one, also after a restore.
+ * The key that identifies the cluster to browser push services (RFC 8292). Each push subscription is tied to this key. The key is derived from the cluster key, so it is the same in every process, even after a restore.
  * Thread-safe.
  */
 public final class VapidKey {

@@ -9,7 +9,7 @@ import java.util.TreeSet;
  * All faults to inject at one replica manager from now on. A new instruction replaces the old one
  * completely, so an empty one ends all faults.
  *
- * @param killed the process ends at once, as by {@code kill -9}
+ * @param killed the process exits immediately, as by {@code kill -9}
  * @param gossipPaused gossip is neither sent nor accepted; calls are still answered
  * @param cut peers to and from which all messages are dropped
  * @param delayMillis by peer, how long messages to and from it are delayed

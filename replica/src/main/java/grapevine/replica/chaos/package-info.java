@@ -1,2 +1,2 @@
-/** Faults on purpose, for teaching and for tests: only where a process was started with --chaos. */
+/** Fault injection for teaching and for tests. It is available only in a process that was started with --chaos. */
 package grapevine.replica.chaos;

@@ -7,8 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
 /**
- * Gives invited processes their certificates. Everybody may ask, because the invitation, or the
- * certificate before, shows who it is.
+ * Issues certificates to invited processes. The endpoint is open to all callers, because each request is authenticated by an invitation or by the caller's current certificate.
  */
 public record CertificateEndpoint(CertificateIssuer admin, ClusterTls tls) {
   void serve(byte[] body, HttpExchange exchange) {

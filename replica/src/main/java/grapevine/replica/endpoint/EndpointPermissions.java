@@ -19,7 +19,7 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Decides who may call what on the replica manager's port. Processes show a certificate, and may do
+ * Decides which callers may use which paths on the replica manager's port. Processes present a certificate, and may do
  * only what their role needs. The cluster's credential proves that its owner has the cluster key:
  * operators send it, and so do processes of older releases.
  */

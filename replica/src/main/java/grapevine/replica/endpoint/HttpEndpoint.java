@@ -28,7 +28,7 @@ import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 
 /**
  * Serves the replica manager's port: links, status pages and the operator's instructions. {@link
- * EndpointPermissions} decides who may call what. A link is refused before the upgrade to a WebSocket.
+ * EndpointPermissions} authorizes each request. A link that is not allowed is refused before the connection is upgraded to a WebSocket.
  */
 public record HttpEndpoint(
     EndpointPermissions rights,

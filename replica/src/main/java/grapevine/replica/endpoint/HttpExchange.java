@@ -12,7 +12,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** One HTTP request, and the means to answer it once. Any thread may answer. */
+/** One HTTP request, and the methods that send its single response. Any thread may send the response. */
 record HttpExchange(Request request, Response response, Callback callback) {
   private static final int BODY_BYTES_MAX = 64 << 10;
 

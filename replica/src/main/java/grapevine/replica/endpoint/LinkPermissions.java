@@ -5,8 +5,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.common.tls.ProcessIdentity.Role;
 
 /**
- * Decides who may send what on an encrypted link. Messages name their sender, and that must be the
- * process which the certificate names.
+ * Decides which messages a process may send on an encrypted link. The sender that a message names must match the process in the link's certificate.
  */
 final class LinkPermissions {
   private LinkPermissions() {}

@@ -13,8 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpHeader;
 
 /**
- * Serves the front ends' live view: it reports how far an update has come and what happened last,
- * and takes instructions to inject faults.
+ * Serves the front ends' live view: it reports the progress of an update and the most recent protocol steps, and accepts instructions to inject faults.
  */
 public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
   public static final String CALLS = "/internal/calls/";

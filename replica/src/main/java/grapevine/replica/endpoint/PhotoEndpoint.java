@@ -18,8 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /internal/photos/HASH}: PUT stores a photo, and GET reads it. A GET without a hash lists
- * them. Jetty's threads also read the links, so they never wait for a photo or its disk.
+ * {@code /internal/photos/HASH}: PUT stores a photo, and GET reads it. A GET without a hash lists the photos. Jetty's threads also read the links, so they never block on a photo transfer or on the disk.
  */
 public final class PhotoEndpoint {
   private static final Logger LOG = LoggerFactory.getLogger(PhotoEndpoint.class);

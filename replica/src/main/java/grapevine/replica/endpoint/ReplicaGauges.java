@@ -19,8 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Reports the current state of a replica manager when its metrics are scraped. The values are read
- * from where they are kept anyway, so they cost nothing between scrapes. Those of the core are
- * about 50 ms old at most.
+ * from where they are kept anyway, so they cost nothing between scrapes. Values from the protocol core are at most about 50 ms old.
  */
 public record ReplicaGauges(ProcessMetrics metrics) {
   public void core(PublishedCoreState view) {

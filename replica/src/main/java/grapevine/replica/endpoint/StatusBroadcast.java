@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * Measures the status and sends it to every connected front end: at once when it changes, otherwise
+ * Measures the replica manager's status and sends it to every connected front end: immediately when it changes, otherwise
  * every 200 ms. Has its own thread, so that a disk that hangs shows as OVERLOADED.
  */
 public final class StatusBroadcast {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The job that owns this replica manager's {@link Eraser}, and does what it asks for. */
+/** The background job that runs this replica manager's {@link Eraser} state machine and carries out the actions that it returns. */
 public final class ErasureJob {
   /** Commits wake the job. It looks by itself only for the time of day, and for missed changes. */
   private static final Duration PAUSE_IDLE = Duration.ofSeconds(5);

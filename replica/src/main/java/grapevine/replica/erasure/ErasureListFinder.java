@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The lists of erasures that a restore was given or has found, merged into one. */
+/** Finds the erasure lists that a restore must apply, both those named on the command line and those next to the backup, and merges them. */
 public final class ErasureListFinder {
   private final Optional<String> clusterId;
   private final Set<Path> seen = new TreeSet<>();

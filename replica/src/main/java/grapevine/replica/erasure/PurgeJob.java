@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The job that clears this member's files of all that was erased (R29): the forced log, the
- * database and its copies. It can take minutes, so it runs beside the {@link ErasureJob}. A purge
+ * The job that removes erased personal data from this member's files (R29): the forced log, the
+ * database and its copies. A purge can take minutes, so it runs separately from the {@link ErasureJob}. A purge
  * that a crash has interrupted is not confirmed, and the next start repeats it.
  */
 public final class PurgeJob {

@@ -34,9 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The forced log of this process. It opens in the background as soon as this member may take part:
- * a founder when it has met all other founders, any other member when the member list says that it
- * is in. Until then, proposals are dropped and the core sees no majority. Thread-safe. Methods that
+ * Opens and closes this process's forced log. The log opens in the background as soon as this member may take part:
+ * a founder when it has met all other founders, any other member when the member list includes it. Until then, proposals are dropped and the core sees no majority. Thread-safe. Methods that
  * the event loop calls never block.
  */
 public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseable {

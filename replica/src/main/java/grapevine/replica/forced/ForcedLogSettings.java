@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * The settings of the log of forced commands.
+ * Timeouts and size limits of the forced log, which is the Raft log that orders forced commands.
  *
- * @param group the same at all members of a cluster
+ * @param group the Raft group id, which is the same at all members of a cluster
  * @param electionMin a voter may stand for election if it has not heard from the leader for this
  *     long
  * @param electionMax a leader steps down if no majority has answered for this long

@@ -2,7 +2,7 @@ package grapevine.replica.forced;
 
 import grapevine.protocol.MemberId;
 
-/** Carries the log's messages to other members. */
+/** Sends the forced log's Raft messages to other members. */
 @FunctionalInterface
 public interface ForcedLogTransport {
   /**

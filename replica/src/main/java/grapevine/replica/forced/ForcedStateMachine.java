@@ -27,8 +27,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * The library's state machine. It hands on every committed command and stores nothing. Its snapshot
- * is a marker (R25), which follows the last command that the database holds.
+ * The state machine that Apache Ratis applies the forced log to. It forwards every committed command and stores nothing. Its Raft snapshot is only a marker (R25) that points to the last command whose result is in the database.
  */
 final class ForcedStateMachine extends BaseStateMachine {
   /** What the state machine reports to the rest of the log. */

@@ -19,7 +19,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Sends the library's requests to peers through our {@link RpcClient}. Opens no port. */
+/** Sends Apache Ratis's requests to peers through {@link RpcClient}, without opening a port of its own. */
 record LinkRpc(RpcType type, RpcClient rpcClient) implements RaftServerRpc {
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Records which member a directory belongs to. A member must never forget its votes, and no other
+ * Records which member a Raft log directory belongs to. A member must never forget its Raft votes, and no other
  * member may use them as its own (R16).
  */
 final class LogOwnerFile {

@@ -15,9 +15,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Takes old entries off the disk and out of the library's cache, for an erasure (R29). The library
- * deletes only whole files, and closes a file only when it is full. So this fills the file with
- * commands that mean nothing. Used by one thread.
+ * Removes old Raft log entries from the disk and from Ratis's cache when personal data is erased (R29). Ratis deletes only whole segment files, and closes a segment only when it is full. So this class fills the open segment with no-op commands. Used by one thread.
  *
  * @param files the directory of the log's segments
  * @param fill proposes a {@link #FILLER}, unless one is under way

@@ -16,14 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the log before the library opens it. Repairs damage if that forgets nothing that this
- * member has acknowledged:
+ * Checks the Raft log before Ratis opens it. Damage is repaired only if the repair loses nothing that this member has acknowledged:
  *
  * <ul>
  *   <li>If damaged entries were executed, the database has their results. The log then begins after
  *       them.
  *   <li>A damaged change of voters is restored from its second copy beside the log.
- *   <li>A last entry that a power cut left unfinished was never acknowledged. It is cut off.
+ *   <li>A last entry that a power cut left unfinished was never acknowledged. That entry is removed.
  * </ul>
  *
  * Any other damage causes a {@link DamagedLogException}.

@@ -13,7 +13,7 @@ import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
-/** Ratis finds this class as a service. It measures nothing, so no metrics library is needed. */
+/** A no-op metrics registry, which Ratis loads through {@code ServiceLoader}. With it, Ratis needs no metrics library. */
 public final class NoMetrics extends MetricRegistries {
   private static final Timekeeper TIMER = () -> () -> 0;
   private static final LongCounter COUNTER =

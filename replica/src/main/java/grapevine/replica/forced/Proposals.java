@@ -12,8 +12,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The waiting proposals. Our own wait until they are committed. Those that other members sent to
- * this leader wait until the library has accepted them. Thread-safe. Callers pass the current time.
+ * The commands that have been proposed to the forced log and are still pending. This member's own proposals stay here until they are committed. Proposals that other members sent to this leader stay until Ratis has accepted them. Thread-safe. Callers pass the current time.
  */
 final class Proposals {
   /**

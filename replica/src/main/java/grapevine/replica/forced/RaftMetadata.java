@@ -10,7 +10,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * What the library keeps beside its log: the newest term in which this member voted or followed,
+ * The Raft metadata that Ratis stores next to its log: the newest term in which this member voted or followed,
  * and the newest committed change of voters, which is an entry of the log.
  *
  * @param voters null before the first change

@@ -7,9 +7,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * A group for all threads that the library starts, so that none outlives a log. If the library
- * cannot start, it forgets some of its threads. A thread belongs to the group of the thread that
- * starts it, so the first call to the library comes from a thread in this group.
+ * A thread group for all threads that Ratis starts, so that they can be stopped when the log closes. Ratis leaks some of its threads if it fails to start. A thread belongs to the group of the thread that
+ * starts it, so the first call to Ratis comes from a thread in this group.
  */
 final class RatisThreads {
   private final ThreadGroup group;

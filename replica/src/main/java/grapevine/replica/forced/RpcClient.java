@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends requests and receives their answers over a transport that may lose either. The calling
- * thread waits for the answer. So there are only as many open requests as the library has calling
+ * Sends Raft requests and receives their answers over a transport that may lose messages. The calling
+ * thread waits for the answer. So there are only as many open requests as Ratis has calling
  * threads: one for each peer, and those for votes.
  */
 final class RpcClient {

@@ -29,8 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives messages from peers. The library trusts the sender that a request names, so this class
- * first compares it with the sender that the link reports.
+ * Receives Raft messages from peers. Ratis trusts the sender that a request names, so this class first compares that name with the sender that the link reports.
  */
 final class RpcDispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(RpcDispatcher.class);

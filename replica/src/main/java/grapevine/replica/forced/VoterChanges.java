@@ -20,8 +20,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * While this member leads, changes the log's voters to the wanted ones, one at a time, for as long
- * as it takes. If a change is impossible now, for example because the new member is unreachable,
+ * While this member is the Raft leader, adds and removes voters one at a time until they match the desired set. If a change is impossible now, for example because the new member is unreachable,
  * the next one is tried first. Only one thread may call {@link #look}. Any thread may call {@link
  * #want} and {@link #wanted}.
  */

@@ -4,7 +4,7 @@ import grapevine.protocol.ReplicaCall;
 import java.util.HashMap;
 
 /**
- * Numbers the calls that are inside the core, because two front ends may use the same number. The
+ * Assigns a unique local number to each call that the protocol core is handling, because two front ends may use the same call number. The
  * table stays small, because the core limits the held calls and answers each by its deadline. Used
  * only by the event loop.
  */

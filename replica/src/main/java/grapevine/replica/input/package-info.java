@@ -1,2 +1,2 @@
-/** What other threads hand to the event loop, and what it shows them of the core. */
+/** The inputs that other threads pass to the event loop, and the state that the event loop publishes to them. */
 package grapevine.replica.input;

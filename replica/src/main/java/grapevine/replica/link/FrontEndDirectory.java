@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The front ends heard in the last five seconds, so that each can learn of the others. Their number
- * is limited. Thread-safe.
+ * Lists the front ends that have reported in the last five seconds, so that each front end can discover the others. The list has a size limit. Thread-safe.
  */
 public final class FrontEndDirectory {
   static final long FORGOTTEN_NANOS = 5_000_000_000L;

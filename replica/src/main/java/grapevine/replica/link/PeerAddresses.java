@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whom a replica manager dials: those that its operator named, and every other member where it says
- * it is. Also one that the others go on without, as long as nobody has come under its name: it must
- * be told.
+ * The addresses that a replica manager connects to: the peers that its operator configured, and every other member at its advertised address. A removed member stays on the list until a new member takes its name, because it must be told that it was removed.
  */
 public final class PeerAddresses {
   private final String me;

@@ -22,8 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Reports to the live view how far an update has come here, when it was received and applied, and
- * what happened last. It watches the journal and the value between the core and the disk, but only
+ * Reports the progress of an update at this replica manager to the live view: when the update was received and applied, and the most recent protocol steps. It watches the journal and the value between the core and the disk, but only
  * while somebody looks at the live view. Used by the event loop, except {@link #find}, {@link
  * #watch()} and {@link #steps}.
  */

@@ -23,12 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles inputs while the disk is full and the commit is tried again and again. The core gets none
- * of them, because its state is already ahead of the disk.
+ * Handles inputs while the disk is full and the commit is being retried. The protocol core receives none of these inputs, because its state is already ahead of the disk.
  *
  * <p>Updates are refused. Queries are answered if the committed state covers their token, and
- * refused otherwise. Gossip is dropped, because its sender repeats it. Inputs that nobody repeats
- * are kept for later. Used by the event loop only.
+ * refused otherwise. Gossip is dropped, because its sender repeats it. Inputs that would not be resent are kept until the commit succeeds. Used by the event loop only.
  */
 final class DiskFullHandler {
   static final long RETRY_NANOS = 250_000_000;

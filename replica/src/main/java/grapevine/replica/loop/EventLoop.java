@@ -43,8 +43,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The thread that owns the core and the database's writer. It takes all waiting inputs, steps the
  * core for each, commits once, and only then sends messages and answers (R8). If the commit fails,
- * nothing is sent and the process ends. If the disk is full, the commit is tried again until there
- * is room.
+ * nothing is sent and the process ends. If the disk is full, the commit is retried until space is free.
  */
 public final class EventLoop implements AutoCloseable {
   static final int BATCH_MAX = 1024;

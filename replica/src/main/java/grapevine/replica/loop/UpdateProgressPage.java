@@ -4,7 +4,7 @@ import grapevine.protocol.UpdateProgress;
 import java.util.List;
 
 /**
- * The answer to {@code GET /internal/calls/{id}}: how far one update has come here, without its
+ * The answer to {@code GET /internal/calls/{id}}: the progress of one update at this replica manager, without its
  * content.
  *
  * @param name the replica manager that answers

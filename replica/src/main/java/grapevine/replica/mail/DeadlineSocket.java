@@ -9,8 +9,7 @@ import javax.net.SocketFactory;
 import okio.AsyncTimeout;
 
 /**
- * Gives Angus Mail one socket, and closes it when the time is over. The library's own timeouts
- * count for each read, so a server that answers slowly could hold a try for ever.
+ * Gives Angus Mail one socket, and closes it when an overall deadline passes. The library's own timeouts apply to each read separately, so a slow mail server could block a delivery attempt forever.
  */
 final class DeadlineSocket extends SocketFactory implements AutoCloseable {
   private final Socket socket = new Socket();

@@ -6,8 +6,7 @@ import java.net.URISyntaxException;
 import java.util.regex.Pattern;
 
 /**
- * Where mail is handed over, and as whom. Nothing that this record prints or throws holds the
- * password.
+ * The SMTP server that sends the cluster's mail, and the login for it. The password never appears in this record's output or exceptions.
  *
  * @param user null if the server wants no login; so is {@code password}
  */

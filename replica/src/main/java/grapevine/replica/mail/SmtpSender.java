@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
-/** Hands each mail to the mail server over a connection of its own. Thread-safe. */
+/** Sends each e-mail to the SMTP server over a new connection. Thread-safe. */
 public final class SmtpSender implements MailSender {
   /** The outbox wants a try to end within 30 seconds. */
   private static final Duration PATIENCE = Duration.ofSeconds(25);

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shuts out invited processes that were retired: their certificates no longer count, and their
+ * Revokes the access of invited processes that were retired: their certificates are no longer accepted, and their
  * links are closed. Thread-safe.
  */
 public final class CertificateRevocation implements AutoCloseable {

@@ -21,7 +21,7 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * Asks other replica managers for the list of members, or to add a new one. Waits for the answers.
+ * Asks other replica managers for the list of members, or to add a new one. Each call blocks until the response arrives.
  */
 public final class MemberClient {
   public static final String MEMBERS = "/members";

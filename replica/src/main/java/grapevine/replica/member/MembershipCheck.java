@@ -20,8 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks silent peers whether this replica manager is still a member. Peers ignore the gossip of a
- * member that was retired or that they never agreed on. They tell a retired one so, but cannot if
- * they do not know its current address. Asks only until a peer has been heard since the start.
+ * member that was retired or that they never agreed on. Peers normally notify a retired member, but cannot if they do not know its current address. The check stops as soon as any peer has been heard since startup.
  */
 public final class MembershipCheck {
   public static final Duration FIRST = Duration.ofMillis(1_500);

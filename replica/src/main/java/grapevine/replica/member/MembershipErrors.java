@@ -8,7 +8,7 @@ import grapevine.replica.link.PeerLinks;
 import java.util.List;
 import java.util.Optional;
 
-/** Explains why the members cannot be changed as requested, and what to do. */
+/** Builds the error responses that explain why a membership change was refused, and what the operator should do. */
 record MembershipErrors(PeerLinks peers) {
   void nameTaken(Member holder, MemberAdmin.Responder answer) {
     String name = holder.id().name();

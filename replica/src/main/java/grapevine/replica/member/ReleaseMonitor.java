@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends this process's release to peers and front ends once a second, and receives theirs. Raises
- * the cluster's feature level as soon as all of them know the higher one (R26). Closes the links of
+ * the cluster's feature level as soon as all processes support the higher level (R26). Closes the links of
  * processes that may no longer take part.
  */
 public final class ReleaseMonitor {

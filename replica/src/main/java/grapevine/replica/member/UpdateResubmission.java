@@ -26,11 +26,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Resubmits the updates that only the disk of a retired member had, after it has returned as a new
- * member (R17). They keep their call ids, so an update that is submitted twice is applied once.
- * What an erasure has removed meanwhile is left out of them (R30).
+ * member (R17). The updates keep their call ids, so an update that is submitted twice is applied once.
+ * Personal data that has been erased in the meantime is left out of the updates (R30).
  *
- * <p>Until this has ended, front ends' calls are refused. If an update is refused ten times, it
- * ends early: this update and the later ones stay on the disk until the next start.
+ * <p>Calls from front ends are refused until the resubmission has finished. If an update is refused ten times, the resubmission stops early: this update and the later ones stay on the disk until the next start.
  */
 public final class UpdateResubmission {
   private static final int TRIES_MAX = 10;

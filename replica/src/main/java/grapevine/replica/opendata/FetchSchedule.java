@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers the wants that are not met yet, and decides when this member asks for them. Rendezvous
- * hashing ranks the members that are there. The first asks at once, and each further one a while
- * after the one before, if nothing has come by then. The caller gives the time.
+ * Tracks the pending requests for open data, and decides when this member fetches each of them. Rendezvous hashing ranks the reachable members. The first member fetches immediately, and each later member fetches after a further delay if the data has still not arrived. The caller passes the current time.
  */
 final class FetchSchedule {
   /**

@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** Turns the answers of the external APIs into facts. */
+/** Converts the responses of the external APIs into provider facts, which are the records of restaurants, ratings and postcodes that the cluster stores. */
 public final class OpenDataSources {
   /** After a 429, a provider is not asked for at least this long. */
   private static final long SILENT_MILLIS = TimeUnit.MINUTES.toMillis(1);

@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The source of postcodes for a replica manager that asks no other provider. It is on while the
- * cluster's settings say so. One worker asks it; any thread may read its health and close it.
+ * Looks up postcodes for a replica manager that uses no other external API. Lookups are enabled or disabled in the cluster's settings. One worker thread does the lookups; any thread may read its health and close it.
  */
 final class PostcodeLookups implements ProviderSource, AutoCloseable {
   private final ProviderSettings settings;

@@ -5,7 +5,7 @@ import grapevine.replica.provider.ProviderSettings;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options about external APIs, for each command that may ask them. */
+/** The command-line options that configure the external APIs, shared by all commands that call those APIs. */
 public final class ProviderOptions {
   @Option(
       names = "--providers",

@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks one source for the data that is wanted from it, on its own thread, and submits the results
+ * Fetches the requested open data from one source, on its own thread, and submits the results
  * as updates. A provider that hangs therefore delays only its own data.
  */
 public final class ProviderWorker {

@@ -1,5 +1,4 @@
 /**
- * Decides when open data about restaurants and postcodes is fetched, and turns what came into
- * updates. {@link grapevine.replica.provider} has the HTTP clients.
+ * Decides when open data about restaurants and postcodes is fetched, and turns the responses into updates. {@link grapevine.replica.provider} has the HTTP clients.
  */
 package grapevine.replica.opendata;

@@ -22,8 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says who performs each kind of action in a real process. {@link grapevine.ordering.Causes} lists
- * the causes.
+ * Maps each kind of outbox action, such as a webhook or an e-mail, to the class that performs it in production. {@link grapevine.ordering.Causes} lists what triggers the actions.
  */
 public final class LivePerformers {
   private LivePerformers() {}

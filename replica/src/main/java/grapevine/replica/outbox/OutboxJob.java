@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** The job that owns this replica manager's {@link Outbox}, and does what it asks for. */
+/** The background job that runs this replica manager's {@link Outbox} state machine and carries out the actions that it returns. */
 public final class OutboxJob {
   /** Under load, looks are this far apart. More of them would make more and smaller batches. */
   private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -9,7 +9,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What the outbox of this replica manager reports. {@code docs/metrics.md} explains each. */
+/** The metrics of this replica manager's outbox. {@code docs/metrics.md} explains each metric. */
 public final class OutboxMetrics {
   private final Map<Task.Kind, Map<Attempt.Ending, Counter>> tries = new EnumMap<>(Task.Kind.class);
   private volatile long overdueMillis;

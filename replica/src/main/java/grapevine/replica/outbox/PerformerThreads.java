@@ -18,8 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Runs each action on a thread of its own, so that a slow receiver holds up no other. The outbox
- * bounds their number. Payments share one connection to the database, and all other actions
+ * Runs each outbox action on its own thread, so that a slow receiver does not delay other actions. The outbox limits the number of concurrent actions. Payments share one connection to the database, and all other actions
  * another, so no customer waits behind a crowd of webhooks.
  */
 public final class PerformerThreads implements AutoCloseable {

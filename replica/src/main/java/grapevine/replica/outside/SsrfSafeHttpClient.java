@@ -26,8 +26,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * Posts to a URL that a user has given. It calls only public addresses, by https, unless an
- * operator has named an exception. It follows no redirect, and gives nobody an answer's body.
+ * Posts to a URL that a user has given. The client calls only public addresses over HTTPS, unless an operator has configured an exception. It never follows redirects and never returns a response body.
  * Thread-safe.
  */
 public final class SsrfSafeHttpClient implements AutoCloseable {

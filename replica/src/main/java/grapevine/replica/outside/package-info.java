@@ -1,2 +1,2 @@
-/** Keeps calls to addresses that users give out of private networks. */
+/** Prevents requests to user-supplied URLs from reaching private networks (server-side request forgery). */
 package grapevine.replica.outside;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The other members, as the work on photos needs to know them. */
+/** The information about the other members that the photo jobs need. */
 public final class PhotoPeers {
   private final PublishedCoreState view;
   private final PeerLinks links;

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the hashes of photos in the state. Thread-safe. */
+/** Finds the hashes of all photos that the replicated state refers to. Thread-safe. */
 record PhotoReferenceScan(QueryReader reader) implements AutoCloseable {
 
   /** The photos that one operation names. Costs one comparison for the rows of other features. */

@@ -16,10 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The job {@code photo-sweep}. Once an hour it checks one folder of files against their hashes,
- * notes what is missing, and deletes what a week of sweeps has found unused.
+ * records which photos are missing, and deletes photos that have been unused for a week of sweeps.
  *
- * <p>It counts sweeps and reads no clock, so neither a jump of the time nor a long stop deletes
- * anything. A sweep counts only while this member keeps up with all others, because an update that
+ * <p>The job counts sweeps instead of reading a clock, so neither a clock jump nor a long downtime causes a photo to be deleted. A sweep counts only while this member keeps up with all others, because an update that
  * it lacks may use a photo. The counts are kept in a file, so that restarts do not reset them.
  */
 public final class PhotoSweep {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Brings back the photos of a backup.
+ * Restores the photos from a backup.
  *
  * @param lacking how many the restored state uses that the backup does not hold intact
  */

@@ -1,7 +1,7 @@
 package grapevine.replica.process;
 
 /**
- * Why the process ended, for scripts and operators. The numbers are documented and never change
+ * The exit codes of the replica manager process, for scripts and operators. The numbers are documented and never change
  * their meaning.
  */
 public enum ExitCode {

@@ -10,7 +10,7 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * A refusal as {@code application/problem+json} (RFC 9457). The code is for programs, the detail
+ * An error response in the format {@code application/problem+json} (RFC 9457). The code is for programs, the detail
  * says what to do.
  */
 public record Problem(String type, String title, int status, String code, String detail) {

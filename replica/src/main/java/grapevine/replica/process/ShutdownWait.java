@@ -6,8 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for a thread that was told to end, but not for ever: a disk that hangs must not make a stop
- * hang.
+ * Waits for a stopping thread with a timeout, so that a hung disk cannot block the shutdown of the process.
  */
 public final class ShutdownWait {
   private static final long WAIT_MILLIS = 10_000;

@@ -1,2 +1,2 @@
-/** What every part of the process needs: its settings, how it fails and how it stops. */
+/** Types that all parts of the replica manager process share: configuration, failures, exit codes and shutdown. */
 package grapevine.replica.process;

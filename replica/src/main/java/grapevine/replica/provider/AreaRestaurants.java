@@ -4,7 +4,7 @@ import grapevine.ordering.places.Tile;
 import java.util.List;
 
 /**
- * The restaurants around a tile.
+ * The restaurants that OpenStreetMap lists around one map tile.
  *
  * @param isTruncated whether there may be more restaurants than were requested; the missing ones
  *     are not necessarily the furthest

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a call to one provider may be made, and remembers how calls went. Thread-safe. It
+ * Decides whether a call to one provider may be made, and records the results of earlier calls. Thread-safe. It
  * takes the time from the given clock and never waits itself.
  */
 final class CallLimiter {

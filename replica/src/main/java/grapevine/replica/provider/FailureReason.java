@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-/** Why there is no usable answer. For the last three reasons, we decided not to send a request. */
+/** The reason why a request to an external API produced no usable response. For the last three reasons, the request was never sent. */
 public enum FailureReason {
   /** Not everything came within the time limit. */
   TIMEOUT,

@@ -3,7 +3,7 @@ package grapevine.replica.provider;
 import grapevine.ordering.places.HygieneRating;
 
 /**
- * What an inspector found at a business.
+ * The result of a food hygiene inspection at one business.
  *
  * @param place null when it is not published, as for caterers who work at home
  */

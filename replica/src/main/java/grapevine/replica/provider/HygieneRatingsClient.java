@@ -26,7 +26,7 @@ import okhttp3.Request;
  * Coordinates are text or null, ratings numbers or words, and a date of the year 1 means none.
  *
  * <p>Each request blocks for up to eight seconds. An area needs several requests, a second apart.
- * So use this only in the background.
+ * So call this client only from a background thread.
  */
 public record HygieneRatingsClient(ProviderClient line, HttpUrl base, Clock clock) {
   /** Restaurants, cafes and canteens; takeaways and sandwich shops. The API takes one at a time. */

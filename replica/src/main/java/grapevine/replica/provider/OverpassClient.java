@@ -25,10 +25,10 @@ import okhttp3.Request;
 
 /**
  * OpenStreetMap through the <a href="https://wiki.openstreetmap.org/wiki/Overpass_API">Overpass
- * API</a>. An answer counts only when it is whole (no {@code remark}) and the mirror is not frozen.
+ * API</a>. A response is used only if it is complete (it has no {@code remark}) and the server's map data is recent.
  *
  * <p>Calls block for up to 30 seconds. Only one call is possible at a time, and calls must be ten
- * seconds apart. So use this only in the background.
+ * seconds apart. So call this client only from a background thread.
  */
 public record OverpassClient(ProviderClient line, HttpUrl interpreter, Clock clock) {
   private static final int ELEMENTS_MAX = 200;

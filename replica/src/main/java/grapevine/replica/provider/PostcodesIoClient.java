@@ -13,7 +13,7 @@ import okhttp3.Request;
 
 /**
  * <a href="https://postcodes.io/docs">postcodes.io</a>: {@code GET /postcodes/{postcode}}.
- * Malformed, unknown and retired postcodes all get a 404. The body shows which case it is.
+ * Malformed, unknown and retired postcodes all get a 404. The response body distinguishes these three cases.
  *
  * <p>Finds the place of a postcode. Blocks for up to two seconds, so never call it on the core's
  * thread.

@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import okhttp3.Request;
 
-/** Asks one provider within its limits: once, or twice if the first failure may be temporary. */
+/** Sends a request to one external API within its rate limits, and retries once if the failure may be temporary. */
 record ProviderClient(
     boolean isOffline, ProviderLimits limits, CallLimiter limiter, ProviderTransport transport, Sleeper pause) {
   /** A second attempt is made only if at least this much time is left. */

@@ -10,8 +10,7 @@ import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
 /**
- * The three providers, each behind its own limits. Calls block and never throw. Those that the mode
- * does not ask fail at once, and nothing is sent.
+ * The clients of the three external APIs, each with its own rate limits. Calls block and never throw. A call to an API that the configured mode disables fails immediately, without sending a request.
  */
 public final class Providers implements AutoCloseable {
   private final OkHttpClient http;

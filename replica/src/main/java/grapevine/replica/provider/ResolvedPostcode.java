@@ -3,7 +3,7 @@ package grapevine.replica.provider;
 import grapevine.ordering.places.Postcode;
 
 /**
- * Where a postcode is.
+ * The geographic position of a postcode.
  *
  * @param place null where nobody publishes it (Channel Islands, Isle of Man)
  * @param isRetired no longer delivered to by Royal Mail: usable, but tell the customer

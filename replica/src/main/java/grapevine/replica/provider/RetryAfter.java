@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.OptionalLong;
 import okhttp3.Headers;
 
-/** Reads how long a server wants to be left alone: a number of seconds, or a date. */
+/** Parses the HTTP {@code Retry-After} header, which is a number of seconds or a date. */
 public final class RetryAfter {
   private static final String HEADER = "Retry-After";
   private static final String SECONDS = "[0-9]{1,6}";

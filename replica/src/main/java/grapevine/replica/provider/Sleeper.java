@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-/** Lets a worker thread wait. In tests, it moves their clock instead. */
+/** Puts a worker thread to sleep. Tests use an implementation that advances a fake clock instead. */
 interface Sleeper {
   void millis(long millis) throws InterruptedException;
 }

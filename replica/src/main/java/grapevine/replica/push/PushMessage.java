@@ -17,8 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * What {@code service-worker.js} shows. A lock screen is open to all who pass by, so it never has a
- * customer's name, address or notes. A browser may still run the worker of an earlier release.
+ * The content of a push notification, which {@code service-worker.js} displays. Anybody nearby can read a lock screen, so a notification never contains a customer's name, address or notes. A browser may still run the service worker of an earlier release.
  *
  * @param path of the page that a tap opens
  * @param tag a message replaces an earlier one with the same tag, also while that waits at the push

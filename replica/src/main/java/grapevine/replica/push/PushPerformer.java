@@ -28,8 +28,7 @@ import okhttp3.Headers;
 import okhttp3.RequestBody;
 
 /**
- * Makes one try of a push message. Users give the addresses, so each call passes the guard of
- * webhooks. The notes of attempts are stored, so they never name an address.
+ * Makes one attempt to send a push notification. Push URLs come from users, so each request passes the same address checks as a webhook. The note on each attempt is stored, so it never contains the push URL.
  */
 public final class PushPerformer implements Performer {
   /** The waits between the tries. News of food is soon worthless. */

@@ -6,7 +6,7 @@ import grapevine.common.Caches;
 import java.time.Duration;
 
 /**
- * Keeps the token for each push service (RFC 8292), because Apple wants a new one at most once an
+ * Caches the VAPID token for each push service (RFC 8292), because Apple wants a new one at most once an
  * hour. Thread-safe.
  */
 final class VapidTokens {

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other replica managers for operations whose rows are damaged here. Waits for the answer.
+ * Asks the other replica managers for operations whose rows are damaged here. Each call blocks until the response arrives.
  * Used by one thread.
  */
 public final class OperationRepairClient {

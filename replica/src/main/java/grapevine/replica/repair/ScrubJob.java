@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Slowly reads all rows again and again, and has damaged ones repaired. An operation that cannot be
+ * Continuously checks all database rows at a low rate, and starts the repair of damaged rows. An operation that cannot be
  * repaired here is fetched from a peer. The log is written again from the core's memory. Damage
  * that a query has found is handled first.
  */

@@ -13,9 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets orders give back what they took, or take it again (invariant 31). A front end does it at
- * once for the orders that it ends. This is for all others, such as expired ones. Every replica
- * manager tries, because the same update counts once.
+ * Releases the stock, vouchers and slots that an order has reserved, or reserves them again, when the order's status changes (invariant 31). A front end does this immediately for the orders that it ends. This job handles all other orders, such as expired ones. Every replica manager submits the adjustment, which is safe because the same update is applied only once.
  */
 public final class ReservationAdjustmentJob {
   private static final Duration PAUSE = Duration.ofMillis(250);

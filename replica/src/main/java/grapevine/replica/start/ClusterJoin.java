@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates the database of a new member (R17, R18): the others agree on the member, and it installs
- * a snapshot from one of them. Its incarnation is drawn once and kept in a file until the database
+ * a snapshot from one of them. The new member's incarnation is chosen once and kept in a file until the database
  * has it. A process that is killed while joining therefore continues with the same incarnation, and
  * leaves no unused member behind.
  */

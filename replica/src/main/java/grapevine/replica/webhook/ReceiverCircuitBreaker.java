@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Remembers which receivers are down or have asked for a pause, so that their deliveries cost no
- * thread, no call and no read of an order. Each member finds that out for itself. Thread-safe.
+ * Remembers which webhook receivers are down or have asked for a pause, so that their deliveries cost no
+ * thread, no call and no read of an order. Each member tracks the receivers independently. Thread-safe.
  */
 final class ReceiverCircuitBreaker {
   static final int FAILURES_MAX = 5;

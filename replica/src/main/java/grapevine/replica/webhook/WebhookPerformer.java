@@ -30,7 +30,7 @@ import okhttp3.Headers;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
 
-/** Makes one try of a delivery, by the Standard Webhooks specification. */
+/** Makes one attempt to deliver a webhook, following the Standard Webhooks specification. */
 public final class WebhookPerformer implements Performer {
   /** The waits between the tries. Together they are three days. */
   static final List<Duration> WAITS =

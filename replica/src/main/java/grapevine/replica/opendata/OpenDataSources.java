@@ -38,9 +38,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Converts the responses of the external APIs into provider facts, which are the records of restaurants, ratings and postcodes that the cluster stores. */
 public final class OpenDataSources {
+  private static final Logger LOG = LoggerFactory.getLogger(OpenDataSources.class);
+
   /** After a 429, a provider is not asked for at least this long. */
   private static final long SILENT_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
@@ -155,10 +159,17 @@ public final class OpenDataSources {
       AreaRestaurants found,
       ProviderResult<AreaHygieneRatings> hygiene,
       Function<String, Optional<RestaurantFound>> known) {
+    if (found.isTruncated()) {
+      LOG.warn(
+          "the list of restaurants from {} for tile {} was truncated: some may be missing",
+          Attribution.OSM.source(),
+          found.tile());
+    }
     List<String> sources = new ArrayList<>(List.of(Attribution.OSM.source()));
     List<HygieneInspection> inspections = List.of();
     if (hygiene instanceof Found<AreaHygieneRatings> rated) {
       sources.add(Attribution.FSA.source());
+      warnIfTruncated(rated.value());
       inspections = rated.value().inspections();
     }
     boolean isRated = hygiene instanceof Found;
@@ -183,6 +194,7 @@ public final class OpenDataSources {
   /** Removes no rating: the agency returns only those within a mile, and the tile is larger. */
   public static List<ProviderFact> ratings(
       AreaHygieneRatings hygiene, List<String> ids, Function<String, Optional<RestaurantFound>> known) {
+    warnIfTruncated(hygiene);
     List<ProviderFact> facts = new ArrayList<>();
     for (String id : ids) {
       Optional<RestaurantFound> before = known.apply(id);
@@ -193,6 +205,15 @@ public final class OpenDataSources {
     }
     facts.add(new RatingsLoaded(hygiene.tile(), hygiene.fetchedAtMillis()));
     return facts;
+  }
+
+  private static void warnIfTruncated(AreaHygieneRatings hygiene) {
+    if (hygiene.isTruncated()) {
+      LOG.warn(
+          "the list of hygiene ratings from {} for tile {} was truncated: the furthest are missing",
+          Attribution.FSA.source(),
+          hygiene.tile());
+    }
   }
 
   private static Optional<HygieneRating> ratingOf(

@@ -63,11 +63,6 @@ final class RecordExecutor {
     return forcedIndex;
   }
 
-  /** How many forced commands wait for what they depend on. */
-  int committedCount() {
-    return committed.size();
-  }
-
   /** The call ids that were decided since the last call of this method. */
   List<CallId> takeDecided() {
     List<CallId> taken = decided;

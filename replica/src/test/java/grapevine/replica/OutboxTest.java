@@ -9,14 +9,10 @@ import grapevine.common.time.HostClock;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.AskProvider;
-import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderInMemory;
 import grapevine.protocol.CallId;
@@ -28,7 +24,6 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -104,33 +99,7 @@ class OutboxTest {
 
   private static void place(TestFrontEnd link) {
     PlaceOrder order =
-        new PlaceOrder(
-            ORDER_ID,
-            TestFrontEnd.CUSTOMER,
-            new Hash128(1, 2),
-            HostClock.SYSTEM.millis(),
-            "r1",
-            "The Vine",
-            Service.COLLECTION,
-            null,
-            List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
-            900,
-            0,
-            0,
-            0,
-            0,
-            900,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/", null),
-            null);
+        new SoupOrder(ORDER_ID, TestFrontEnd.CUSTOMER, HostClock.SYSTEM.millis()).paidOnline();
     ReplicaCall call =
         new ReplicaCall.UpdateCall(1_000_000, update(ORDER, order), TestFrontEnd.DEADLINE_TICKS);
     assertThat(link.call(call).outcome()).isEqualTo(Outcome.DONE);

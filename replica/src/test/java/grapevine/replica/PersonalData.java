@@ -2,7 +2,6 @@ package grapevine.replica;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Service;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.PasswordHash;
@@ -10,11 +9,8 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.Threads;
-import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
-import java.util.List;
 
 /** Operations that hold a person's marked name and phone, so that a search of bytes finds them. */
 public record PersonalData(String name, String phone) {
@@ -30,33 +26,7 @@ public record PersonalData(String name, String phone) {
   }
 
   public PlaceOrder order(CallId callId, String customerId, long atMillis) {
-    return new PlaceOrder(
-        orderId(callId),
-        customerId,
-        new Hash128(1, 2),
-        atMillis,
-        "r1",
-        "The Vine",
-        Service.COLLECTION,
-        null,
-        List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
-        900,
-        0,
-        0,
-        0,
-        0,
-        900,
-        null,
-        DeliverTo.collectedBy(name, phone),
-        "Ask for " + name,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return new SoupOrder(orderId(callId), customerId, atMillis).collectedBy(name, phone, "Ask for " + name);
   }
 
   public CreateAccount account(CallId callId, String guestId) {

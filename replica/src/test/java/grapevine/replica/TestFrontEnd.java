@@ -16,10 +16,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Payload;
@@ -273,32 +270,6 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   private static Operation order(CallId callId, long placedAtMillis) {
-    return new PlaceOrder(
-        CanonicalHash.orderId(new Hash128(callId.high(), callId.low())),
-        CUSTOMER,
-        new Hash128(1, 2),
-        placedAtMillis,
-        "r1",
-        "The Vine",
-        Service.COLLECTION,
-        null,
-        List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
-        900,
-        0,
-        0,
-        0,
-        0,
-        900,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return new SoupOrder(PersonalData.orderId(callId), CUSTOMER, placedAtMillis).plain();
   }
 }

@@ -1,0 +1,55 @@
+package grapevine.replica;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.Billing;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
+
+/** The sample order of the cluster tests: two soups for collection from The Vine. */
+record SoupOrder(String orderId, String customerId, long placedAtMillis) {
+  PlaceOrder plain() {
+    return place(null, null, null);
+  }
+
+  PlaceOrder collectedBy(String name, String phone, String note) {
+    return place(DeliverTo.collectedBy(name, phone), note, null);
+  }
+
+  PlaceOrder paidOnline() {
+    return place(null, null, new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/", null));
+  }
+
+  private PlaceOrder place(DeliverTo deliverTo, String note, Billing billing) {
+    return new PlaceOrder(
+        orderId,
+        customerId,
+        new Hash128(1, 2),
+        placedAtMillis,
+        "r1",
+        "The Vine",
+        Service.COLLECTION,
+        null,
+        List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
+        900,
+        0,
+        0,
+        0,
+        0,
+        900,
+        null,
+        deliverTo,
+        note,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        billing,
+        null);
+  }
+}

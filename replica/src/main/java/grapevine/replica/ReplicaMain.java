@@ -285,7 +285,7 @@ public final class ReplicaMain extends ServerCommand {
       if (starts == STARTS_MAX || !replica.mayStartAgain(failure)) {
         return report(failure);
       }
-      LOG.warn("{} starts again: {}", name, failure.getMessage());
+      LOG.warn("{} is restarting: {}", name, failure.getMessage());
       replica.close();
     }
   }

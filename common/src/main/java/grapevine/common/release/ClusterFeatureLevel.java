@@ -62,7 +62,7 @@ public final class ClusterFeatureLevel {
   public String refusal(int level) {
     return "the cluster has agreed on feature level "
         + agreed()
-        + ", but the refused process knows only "
+        + ", but the refused process supports only level "
         + level
         + ": start a newer release in its place";
   }

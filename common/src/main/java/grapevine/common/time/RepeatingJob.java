@@ -58,7 +58,7 @@ final class RepeatingJob {
     } catch (InterruptedException e) {
       pause = PacedJob.END;
     } catch (RuntimeException e) {
-      LoggerFactory.getLogger(Scheduler.class).error("the job '{}' has failed", name, e);
+      LoggerFactory.getLogger(Scheduler.class).error("the background job '{}' failed", name, e);
     }
     if (pause.equals(PacedJob.END)) {
       executor.shutdown();

@@ -95,7 +95,7 @@ public final class ThreadScheduler implements Scheduler {
         try {
           future.get();
         } catch (ExecutionException e) {
-          LOG.error("a task has failed", e.getCause());
+          LOG.error("a background task failed", e.getCause());
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
         }

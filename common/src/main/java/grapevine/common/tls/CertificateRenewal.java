@@ -65,7 +65,7 @@ public final class CertificateRenewal {
         problem = address + ": " + e.getMessage();
       }
     }
-    LOG.warn("the certificate of {} was not renewed, will try again: {}", tls.me(), problem);
+    LOG.warn("cannot renew the certificate of {}, will retry: {}", tls.me(), problem);
   }
 
   private void keep(ProcessCredentials next) {

@@ -114,7 +114,7 @@ class ClusterKeyTest {
     assertThatIllegalArgumentException().isThrownBy(() -> part.keyFor(KeyPurpose.AUTHORITY));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> part.requireFor("front end fe1"))
-        .withMessageContaining("not that of front end fe1");
+        .withMessageContaining("not the key of front end fe1");
     assertThat(Files.readString(file)).doesNotContain(whole.linkCredential()).doesNotContain(HEX);
   }
 

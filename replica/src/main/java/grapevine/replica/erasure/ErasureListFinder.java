@@ -41,7 +41,7 @@ public final class ErasureListFinder {
     try {
       text = ErasureListText.read(file);
     } catch (IOException e) {
-      throw new IllegalArgumentException(cause(file, e) + ": give another file to --erasures", e);
+      throw new IllegalArgumentException(cause(file, e) + ": pass a different file to --erasures", e);
     }
     if (text.damage().isPresent()) {
       throw new IllegalArgumentException(

@@ -184,7 +184,7 @@ public final class QueryReaders implements AutoCloseable {
     try {
       reader.release();
     } catch (RuntimeException e) {
-      LOG.warn("a snapshot could not be released", e);
+      LOG.warn("cannot release a database read snapshot", e);
     }
   }
 

@@ -192,7 +192,7 @@ public record DatabaseRecovery(
     NoSnapshotException(Map<String, String> problems) {
       super(
           "no peer provided a usable snapshot ("
-              + (problems.isEmpty() ? "there is no peer" : problems)
+              + (problems.isEmpty() ? "no peer is known" : problems)
               + ")");
     }
   }

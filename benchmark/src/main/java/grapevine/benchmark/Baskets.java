@@ -2,7 +2,7 @@ package grapevine.benchmark;
 
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
@@ -62,7 +62,7 @@ record Baskets(FrontEndApi api, String frontEnd, String postcode) {
     }
     return new OrderRequest(
         restaurant.id(),
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         postcode,
         lines,
         null,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.Json;
 import grapevine.ordering.restaurants.Menu;
-import grapevine.ordering.restaurants.Sizes;
+import grapevine.ordering.restaurants.DishSizes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,7 +172,7 @@ class MenuFiltersTest {
     }
     List<Boolean> byQuotes =
         dishes.stream()
-            .map(dish -> Sizes.isSameFood(dish, dish.options().get(0).choices().get(0)))
+            .map(dish -> DishSizes.isSameFood(dish, dish.options().get(0).choices().get(0)))
             .toList();
     Object byPage =
         browser.run(

@@ -1,7 +1,7 @@
 package grapevine.database;
 
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.ErasuresAgain;
+import grapevine.ordering.erasure.ErasureReplay;
 import grapevine.ordering.state.OrderingState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -71,7 +71,7 @@ public final class ClusterRestore {
       copyDatabase(backup, prepared);
       ClusterRestore cluster;
       try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
-        cluster = executeAll(connection, prepared, new ErasuresAgain(erasures));
+        cluster = executeAll(connection, prepared, new ErasureReplay(erasures));
         purge(prepared, connection, cluster.repeated.erasures() > 0);
         connection.gather();
       }
@@ -176,7 +176,7 @@ public final class ClusterRestore {
   }
 
   private static ClusterRestore executeAll(
-      SqliteConnection connection, Path prepared, ErasuresAgain erasures) {
+      SqliteConnection connection, Path prepared, ErasureReplay erasures) {
     StateRow state = StateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
     ValueTable table = new ValueTable(connection, connection, state);

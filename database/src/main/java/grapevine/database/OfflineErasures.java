@@ -3,7 +3,7 @@ package grapevine.database;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.ForcedOperation;
-import grapevine.ordering.erasure.ErasuresAgain;
+import grapevine.ordering.erasure.ErasureReplay;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes the steps of {@link ErasuresAgain} as forced updates, on the tables of a cluster that
+ * Executes the steps of {@link ErasureReplay} as forced updates, on the tables of a cluster that
  * has not started yet. The steps run in the caller's transaction.
  */
 final class OfflineErasures {
@@ -40,7 +40,7 @@ final class OfflineErasures {
    * @param executed what the value has executed; no other record will ever come
    * @return the same with the steps
    */
-  VectorTimestamp run(ErasuresAgain steps, VectorTimestamp executed) {
+  VectorTimestamp run(ErasureReplay steps, VectorTimestamp executed) {
     VectorTimestamp all = executed;
     for (Optional<ForcedOperation> step = next(steps, all);
         step.isPresent();
@@ -57,7 +57,7 @@ final class OfflineErasures {
   }
 
   /** Writes the tables first, so that memory holds the rows of one step at most. */
-  private Optional<ForcedOperation> next(ErasuresAgain steps, VectorTimestamp all) {
+  private Optional<ForcedOperation> next(ErasureReplay steps, VectorTimestamp all) {
     Timestamps settled = new Timestamps(all, all.withForced(0), all, 0, 0, 0);
     StateRow written = new StateRow(settled, value.digest(), value.sequence(), 1, 0);
     table.write(value.recent(), written, value.openWork().hasOrphans());

@@ -3,7 +3,7 @@ package grapevine.database;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;
@@ -57,7 +57,7 @@ record OpenWorkTable(SqliteConnection connection) {
     TABLES.forEach(connection::update);
   }
 
-  List<Listing> listed(ListRange range, long limit) {
+  List<WorkListEntry> listed(ListRange range, long limit) {
     return connection.all(
         row -> decode(range.list(), row.getBytes(1)),
         range.isNewestFirst() ? NEWEST_FIRST : OLDEST_FIRST,
@@ -84,7 +84,7 @@ record OpenWorkTable(SqliteConnection connection) {
     return connection.hasRow(sql, values.toArray());
   }
 
-  void put(Listing listing) {
+  void put(WorkListEntry listing) {
     connection.update(
         "INSERT OR REPLACE INTO open_work VALUES (?, ?, ?, ?, ?)",
         listing.list(),
@@ -94,7 +94,7 @@ record OpenWorkTable(SqliteConnection connection) {
         encode(listing));
   }
 
-  void remove(Listing listing) {
+  void remove(WorkListEntry listing) {
     connection.update(
         "DELETE FROM open_work WHERE list = ? AND at_millis = ? AND call_high = ? AND call_low = ?",
         listing.list(),
@@ -134,11 +134,11 @@ record OpenWorkTable(SqliteConnection connection) {
    * @return the last one of these; empty at the end of the table
    * @throws DamagedRecordException one is not what was written
    */
-  Optional<Listing> verify(Optional<Listing> after, int limit) {
-    Listing from =
+  Optional<WorkListEntry> verify(Optional<WorkListEntry> after, int limit) {
+    WorkListEntry from =
         after.orElse(
-            new Listing(Long.MIN_VALUE, new ListCursor(Long.MIN_VALUE, new CallId(0, 0)), 0, null));
-    List<Listing> checked =
+            new WorkListEntry(Long.MIN_VALUE, new ListCursor(Long.MIN_VALUE, new CallId(0, 0)), 0, null));
+    List<WorkListEntry> checked =
         connection.all(
             OpenWorkTable::verified,
             "SELECT list, at_millis, call_high, call_low, entry FROM open_work"
@@ -152,8 +152,8 @@ record OpenWorkTable(SqliteConnection connection) {
     return checked.size() < limit ? Optional.empty() : Optional.of(checked.get(limit - 1));
   }
 
-  private static Listing verified(ResultSet row) throws SQLException {
-    Listing listing = decode(row.getLong(1), row.getBytes(5));
+  private static WorkListEntry verified(ResultSet row) throws SQLException {
+    WorkListEntry listing = decode(row.getLong(1), row.getBytes(5));
     CallId order = OperationTable.callIdIn(row, 3);
     if (!listing.place().equals(new ListCursor(row.getLong(2), order))) {
       throw new DamagedRecordException(TABLE, order.toString(), "its key columns do not match its entry");
@@ -170,7 +170,7 @@ record OpenWorkTable(SqliteConnection connection) {
         .value();
   }
 
-  private static byte[] encode(Listing listing) {
+  private static byte[] encode(WorkListEntry listing) {
     Position pickUp = listing.pickUp();
     ByteBuffer entry = ByteBuffer.allocate(ENTRY_BYTES + (pickUp == null ? 0 : POSITION_BYTES));
     entry.putInt(0).putLong(listing.atMillis());
@@ -181,7 +181,7 @@ record OpenWorkTable(SqliteConnection connection) {
     return entry.putInt(0, checksum(listing.list(), entry.array())).array();
   }
 
-  private static Listing decode(long list, byte[] bytes) {
+  private static WorkListEntry decode(long list, byte[] bytes) {
     boolean isIntact =
         bytes != null
             && bytes.length >= ENTRY_BYTES
@@ -195,7 +195,7 @@ record OpenWorkTable(SqliteConnection connection) {
     long version = entry.getLong();
     Position pickUp =
         entry.hasRemaining() ? new Position(entry.getDouble(), entry.getDouble()) : null;
-    return new Listing(list, place, version, pickUp);
+    return new WorkListEntry(list, place, version, pickUp);
   }
 
   private static int checksum(long list, byte[] entry) {

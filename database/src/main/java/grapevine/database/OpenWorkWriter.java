@@ -2,13 +2,13 @@ package grapevine.database;
 
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
-import grapevine.ordering.state.Authored;
+import grapevine.ordering.state.RowsByPerson;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.OpenWork;
+import grapevine.ordering.state.WorkListUpdater;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.RecentListings;
+import grapevine.ordering.state.WorkListChanges;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.protocol.CallId;
 import java.util.List;
@@ -27,7 +27,7 @@ final class OpenWorkWriter {
   private static final int ORDERS_A_LOG_LINE = 100_000;
   private static final List<OperationKind> ORDERS = List.of(OperationKind.ORDER);
   private static final List<OperationKind> LISTED_ALONE =
-      Stream.concat(Stream.of(OperationKind.FACT), Authored.KINDS.stream()).toList();
+      Stream.concat(Stream.of(OperationKind.FACT), RowsByPerson.KINDS.stream()).toList();
   private static final Logger LOG = LoggerFactory.getLogger(OpenWorkWriter.class);
 
   private final OperationTable operations;
@@ -101,13 +101,13 @@ final class OpenWorkWriter {
    *
    * @param state the state that the tables hold then
    */
-  void write(RecentListings changes, StateRow state, boolean hasOrphansNow) {
+  void write(WorkListChanges changes, StateRow state, boolean hasOrphansNow) {
     hasOrphans |= hasOrphansNow;
     if (isRebuildDue) {
       isRebuildUncommitted = true;
       rebuild();
     } else {
-      for (RecentListings.Change change : changes.all()) {
+      for (WorkListChanges.Change change : changes.all()) {
         if (change.isListed()) {
           lists.put(change.listing());
         } else {
@@ -167,7 +167,7 @@ final class OpenWorkWriter {
     for (; !next.isEmpty(); next = operations.calls(LISTED_ALONE, next.lastKey(), ROWS_AT_ONCE)) {
       for (CallId call : next.values()) {
         Optional<OperationRow> row = intact(call);
-        row.ifPresent(found -> OpenWork.ownListings(found).forEach(lists::put));
+        row.ifPresent(found -> WorkListUpdater.ownListings(found).forEach(lists::put));
         claims += row.filter(OpenWorkWriter::isEventOrClaim).isPresent() ? 1 : 0;
       }
     }
@@ -176,7 +176,7 @@ final class OpenWorkWriter {
 
   private List<OperationRow> intactRowsOf(CallId order) {
     try {
-      return rowsOfOrder(operations, order, OpenWork.factsOf(order));
+      return rowsOfOrder(operations, order, WorkListUpdater.factsOf(order));
     } catch (RowsOnDisk.Damaged e) {
       return List.of();
     }

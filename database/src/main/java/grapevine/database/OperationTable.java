@@ -1,10 +1,10 @@
 package grapevine.database;
 
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
@@ -73,7 +73,7 @@ record OperationTable(
   @Override
   public List<OperationRow> orderAndEvents(CallId order) {
     List<OperationRow> rows = new ArrayList<>();
-    long subject = Subjects.ofOrder(order);
+    long subject = IndexKeys.ofOrder(order);
     for (byte[] bytes :
         connection.all(
             ROW,
@@ -117,7 +117,7 @@ record OperationTable(
   }
 
   @Override
-  public List<Listing> listed(ListRange range, long limit) {
+  public List<WorkListEntry> listed(ListRange range, long limit) {
     return lists().listed(range, limit);
   }
 

@@ -1,7 +1,7 @@
 package grapevine.database;
 
-import grapevine.ordering.answer.CommittedStates;
-import grapevine.ordering.answer.QueryAnswering;
+import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
@@ -18,14 +18,14 @@ import java.util.function.Supplier;
  * Answers queries from committed states. Each query reads one state; queries that arrive together
  * can share it. Used by one thread, which never waits for the writer. An invalid query gets an answer instead of an exception. A query throws an exception if it finds a damaged row or a failing disk.
  */
-public final class QueryReader implements CommittedStates {
+public final class QueryReader implements CommittedStateSource {
   private static final int ATTEMPTS_MAX = 2_000;
   private static final long PAUSE_NANOS = 20_000;
 
   private final SqliteConnection connection;
   private final Supplier<ReadView> newestView;
   private final OperationTable table;
-  private final QueryAnswering answering;
+  private final QueryEngine answering;
   private CommittedState committed;
 
   /**
@@ -35,7 +35,7 @@ public final class QueryReader implements CommittedStates {
       SqliteConnection connection,
       Supplier<ReadView> newestView,
       Predicate<CallId> mayContain,
-      QueryAnswering answering) {
+      QueryEngine answering) {
     this.connection = connection;
     this.newestView = newestView;
     this.answering = answering;
@@ -53,14 +53,14 @@ public final class QueryReader implements CommittedStates {
   }
 
   /**
-   * As {@link QueryAnswering#recall}, from the newest state. Any thread may call this, because it
+   * As {@link QueryEngine#recall}, from the newest state. Any thread may call this, because it
    * does not use the connection.
    */
   public Optional<QueryResult> recall(Payload query) {
     return answering.recall(query, new CommittedState(table, newestView.get()));
   }
 
-  /** As {@link QueryAnswering#readAhead}, from the newest state. */
+  /** As {@link QueryEngine#readAhead}, from the newest state. */
   public boolean readAhead() {
     return answering.isAnyUnread() && newest(answering::readAhead);
   }

@@ -1,7 +1,7 @@
 package grapevine.database;
 
 import grapevine.common.Json;
-import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.ErasureProgress;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param table the tables of the damaged row
  */
 record RepairErasureCheck(OperationTable table, RowScrubber.Peer peer) {
-  private static final CallId TURNS = Fact.callId(ErasureTurns.KEY);
+  private static final CallId TURNS = Fact.callId(ErasureProgress.KEY);
 
   /**
    * @param told the peer's copy, which has the damaged row's lookup columns
@@ -54,6 +54,6 @@ record RepairErasureCheck(OperationTable table, RowScrubber.Peer peer) {
   }
 
   private static long turnIn(OperationRow fact) {
-    return Json.readOwn(Fact.valueIn(fact, ErasureTurns.KEY), ErasureTurns.class).turn();
+    return Json.readOwn(Fact.valueIn(fact, ErasureProgress.KEY), ErasureProgress.class).turn();
   }
 }

@@ -1,12 +1,12 @@
 package grapevine.database;
 
-import grapevine.ordering.answer.QueryAnswering;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.QueryEngine;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.orders.Adjustments;
+import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.UnansweredOrders;
-import grapevine.ordering.places.ProviderMode;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.OperationRow;
@@ -43,7 +43,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private final OrderingState value;
   private final DiskWriter writer;
   private final ChangedKeys changed = new ChangedKeys();
-  private final RestaurantMemory restaurants = new RestaurantMemory();
+  private final QueryCaches restaurants = new QueryCaches();
   private final DurableState recovered;
   private final List<LogRecord> appended = new ArrayList<>();
   private List<Member> members;
@@ -51,7 +51,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private volatile boolean isLogDamaged;
   private List<LogRecord> rewriting;
   private volatile ReadView view;
-  private volatile ProviderMode providers = ProviderMode.OFFLINE;
+  private volatile OpenDataMode providers = OpenDataMode.OFFLINE;
   private volatile boolean isDemo = true;
   private Consumer<OperationRow> onExecuted = row -> {};
 
@@ -129,7 +129,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   /**
    * Answers then include what providers could be asked for. Call this before {@link #newReader}.
    */
-  public void askProviders(ProviderMode mode) {
+  public void askProviders(OpenDataMode mode) {
     providers = mode;
   }
 
@@ -288,19 +288,19 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
         file.openReader(),
         () -> view,
         table::mayContain,
-        new QueryAnswering(file.owner(), CatalogueQueries.of(isDemo), restaurants, providers));
+        new QueryEngine(file.owner(), CatalogueQueries.of(isDemo), restaurants, providers));
   }
 
   public UnansweredOrders unansweredOrders() {
     return new UnansweredOrders(newReader());
   }
 
-  public Adjustments adjustments() {
-    return new Adjustments(newReader());
+  public ReservationAdjustments adjustments() {
+    return new ReservationAdjustments(newReader());
   }
 
-  public ProviderWants providerWants() {
-    return new ProviderWants(newReader());
+  public OpenDataRequests providerWants() {
+    return new OpenDataRequests(newReader());
   }
 
   /**

@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.erasure.RowFinder;
+import grapevine.ordering.erasure.ErasureRowFinder;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,27 +21,27 @@ public record RowAgesFile(Path directory, MemberId owner) {
   private static final Logger LOG = LoggerFactory.getLogger(RowAgesFile.class);
 
   /** Knows of no rows if the file is missing, damaged, or another member's. */
-  public RowFinder.Ages read() {
+  public ErasureRowFinder.BlockAges read() {
     byte[] bytes;
     try {
       bytes = Files.readAllBytes(directory.resolve(NAME));
     } catch (IOException e) {
-      return RowFinder.Ages.NONE;
+      return ErasureRowFinder.BlockAges.NONE;
     }
     ByteBuffer stored = ByteBuffer.wrap(bytes);
     if (bytes.length < 2 * Long.BYTES || stored.getLong() != checksum(bytes)) {
       LOG.warn("{} in {} is damaged or belongs to a different member: the retention job will" + " scan all rows again", NAME, directory);
-      return RowFinder.Ages.NONE;
+      return ErasureRowFinder.BlockAges.NONE;
     }
     long sequence = stored.getLong();
     TreeMap<Long, Long> blocks = new TreeMap<>();
     while (stored.hasRemaining()) {
       blocks.put(stored.getLong(), stored.getLong());
     }
-    return new RowFinder.Ages(sequence, blocks);
+    return new ErasureRowFinder.BlockAges(sequence, blocks);
   }
 
-  public void write(RowFinder.Ages ages) {
+  public void write(ErasureRowFinder.BlockAges ages) {
     ByteBuffer stored = ByteBuffer.allocate(2 * Long.BYTES * (1 + ages.oldestMillis().size()));
     stored.putLong(0).putLong(ages.sequence());
     ages.oldestMillis().forEach((block, millis) -> stored.putLong(block).putLong(millis));

@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.CallId;
@@ -27,7 +27,7 @@ public final class RowScrubber implements AutoCloseable {
   private final SqliteConnection connection;
   private final MemberDictionary members;
   private final Runnable onDamagedLists;
-  private Optional<Listing> listsDone = Optional.empty();
+  private Optional<WorkListEntry> listsDone = Optional.empty();
   private long operationsDone;
   private long logDone;
   private boolean isInLog;

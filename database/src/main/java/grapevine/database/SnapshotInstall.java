@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.ErasureProgress;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -239,7 +239,7 @@ public final class SnapshotInstall {
   /** Whether the snapshot's owner, whoever it was, has purged its files of all that was erased. */
   private boolean isPurged(ReplicaDatabase database) {
     try (QueryReader reader = database.newReader()) {
-      ErasureTurns turns = reader.newest(state -> ErasureTurns.in(state::fact));
+      ErasureProgress turns = reader.newest(state -> ErasureProgress.in(state::fact));
       return theirs.members().stream()
           .filter(Member::isIn)
           .allMatch(member -> turns.by(member.id()).purged() >= turns.toPurge());

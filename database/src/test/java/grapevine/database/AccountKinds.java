@@ -5,15 +5,15 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.EndResetLinks;
+import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
@@ -32,9 +32,9 @@ final class AccountKinds {
         CreateAccount.class,
         (some, call) -> createAccount(some, some.pick(List.of(Role.values()))));
     all.put(
-        SetJob.class,
+        SetStaffRole.class,
         (some, call) ->
-            new SetJob(
+            new SetStaffRole(
                 some.pick(Universe.RESTAURANTS),
                 account(some),
                 some.chance(0.2) ? null : job(some)));
@@ -49,8 +49,8 @@ final class AccountKinds {
                 turn(some),
                 some.chance(0.5) ? some.pick(Universe.SESSIONS) : null));
     all.put(IssueLink.class, (some, call) -> new IssueLink(some.pick(Universe.LINKS), link(some)));
-    all.put(EndResetLinks.class, (some, call) -> new EndResetLinks(account(some)));
-    all.put(UseLink.class, (some, call) -> useLink(some));
+    all.put(RevokeResetLinks.class, (some, call) -> new RevokeResetLinks(account(some)));
+    all.put(RedeemLink.class, (some, call) -> useLink(some));
     all.put(
         ChangeSettings.class,
         (some, call) ->
@@ -80,13 +80,13 @@ final class AccountKinds {
         (role == Role.COURIER && some.chance(0.3)) ? true : null);
   }
 
-  private static Link link(Universe some) {
-    Link.Purpose purpose = some.pick(List.of(Link.Purpose.values()));
-    boolean isStaff = purpose == Link.Purpose.STAFF;
-    boolean isReset = purpose == Link.Purpose.RESET;
-    return new Link(
+  private static OneTimeLink link(Universe some) {
+    OneTimeLink.Purpose purpose = some.pick(List.of(OneTimeLink.Purpose.values()));
+    boolean isStaff = purpose == OneTimeLink.Purpose.STAFF;
+    boolean isReset = purpose == OneTimeLink.Purpose.RESET;
+    return new OneTimeLink(
         purpose,
-        isStaff || purpose == Link.Purpose.OWNER ? some.pick(Universe.RESTAURANTS) : null,
+        isStaff || purpose == OneTimeLink.Purpose.OWNER ? some.pick(Universe.RESTAURANTS) : null,
         isStaff ? job(some) : null,
         isReset ? account(some) : null,
         isReset ? turn(some) : null,
@@ -94,13 +94,13 @@ final class AccountKinds {
         some.millis() + 2);
   }
 
-  private static UseLink useLink(Universe some) {
+  private static RedeemLink useLink(Universe some) {
     String link = some.pick(Universe.LINKS);
     return switch (some.below(4)) {
-      case 0 -> new UseLink(link, some.millis(), null, account(some), null);
-      case 1 -> new UseLink(link, some.millis(), null, null, some.pick(HASHES));
+      case 0 -> new RedeemLink(link, some.millis(), null, account(some), null);
+      case 1 -> new RedeemLink(link, some.millis(), null, null, some.pick(HASHES));
       default ->
-          new UseLink(
+          new RedeemLink(
               link,
               some.millis(),
               createAccount(some, some.pick(List.of(Role.values()))),
@@ -113,8 +113,8 @@ final class AccountKinds {
     return some.pick(Universe.ACCOUNTS);
   }
 
-  private static Job job(Universe some) {
-    return some.pick(List.of(Job.values()));
+  private static StaffRole job(Universe some) {
+    return some.pick(List.of(StaffRole.values()));
   }
 
   private static int turn(Universe some) {

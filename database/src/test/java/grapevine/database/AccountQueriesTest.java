@@ -13,7 +13,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.RegisterName;
@@ -114,17 +114,17 @@ class AccountQueriesTest {
   void it_is_told_whose_a_restaurant_is_and_which_an_account_has() {
     assertThat(data.answer(new AccountQuery.GetOwner("r1"))).isEqualTo(owner("r1", null));
     create("a-1", "Ann", null);
-    decide(new GiveRestaurant("r2", "a-1"));
-    decide(new GiveRestaurant("r1", "a-1"));
+    decide(new SetRestaurantOwner("r2", "a-1"));
+    decide(new SetRestaurantOwner("r1", "a-1"));
     assertThat(data.answer(new AccountQuery.GetOwner("r1"))).isEqualTo(owner("r1", "a-1"));
-    assertThat(data.answer(new AccountQuery.GetOwned("a-1")))
-        .isEqualTo(new AccountQuery.FoundOwned("a-1", List.of("r1", "r2")));
-    decide(new GiveRestaurant("r1", null));
+    assertThat(data.answer(new AccountQuery.GetOwnedRestaurants("a-1")))
+        .isEqualTo(new AccountQuery.FoundOwnedRestaurants("a-1", List.of("r1", "r2")));
+    decide(new SetRestaurantOwner("r1", null));
     assertThat(data.answer(new AccountQuery.GetOwner("r1"))).isEqualTo(owner("r1", null));
-    assertThat(data.answer(new AccountQuery.GetOwned("a-1")))
-        .isEqualTo(new AccountQuery.FoundOwned("a-1", List.of("r2")));
-    assertThat(data.answer(new AccountQuery.GetOwned("a-9")))
-        .isEqualTo(new AccountQuery.FoundOwned("a-9", List.of()));
+    assertThat(data.answer(new AccountQuery.GetOwnedRestaurants("a-1")))
+        .isEqualTo(new AccountQuery.FoundOwnedRestaurants("a-1", List.of("r2")));
+    assertThat(data.answer(new AccountQuery.GetOwnedRestaurants("a-9")))
+        .isEqualTo(new AccountQuery.FoundOwnedRestaurants("a-9", List.of()));
   }
 
   /** As a peer tells of them: or one replica would list what another does not. */

@@ -4,15 +4,15 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.state.ChangeListener;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What replica managers tell is what front ends wait for: the keys of {@link Subjects}. */
+/** What replica managers tell is what front ends wait for: the keys of {@link IndexKeys}. */
 class ChangedKeysTest {
   private static final Author ANN = new Author(CUSTOMER, "a-ann", "Ann");
-  private static final String BOBS_INBOX = Threads.inboxOf("a-bob");
+  private static final String BOBS_INBOX = ThreadNames.inboxOf("a-bob");
 
   @TempDir Path directory;
   @RegisterExtension private final OrderRows rows = new OrderRows(() -> directory);
@@ -54,37 +54,37 @@ class ChangedKeysTest {
 
   @Test
   void a_new_order_is_told_to_its_customer_and_its_restaurant() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     assertThat(told())
         .containsExactlyInAnyOrder(
             ofOrder("a"),
-            Subjects.ofCustomer(CUSTOMER),
-            Subjects.ofRestaurant(OrderRows.RESTAURANT),
-            Subjects.ofUnanswered());
+            IndexKeys.ofCustomer(CUSTOMER),
+            IndexKeys.ofRestaurant(OrderRows.RESTAURANT),
+            IndexKeys.ofUnanswered());
   }
 
   @Test
   void a_move_is_told_to_who_watches_the_order_or_a_list_that_it_enters_is_in_or_leaves() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     told();
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
-    assertThat(told()).contains(ofOrder("a"), Subjects.ofDeliveries());
+    assertThat(told()).contains(ofOrder("a"), IndexKeys.ofDeliveries());
     rows.command("a", OrderCommandKind.PREPARE, 3_000, null);
-    assertThat(told()).contains(ofOrder("a"), Subjects.ofDeliveries());
+    assertThat(told()).contains(ofOrder("a"), IndexKeys.ofDeliveries());
     rows.command("a", OrderCommandKind.PICK_UP, 4_000, null);
-    assertThat(told()).contains(ofOrder("a"), Subjects.ofDeliveries());
+    assertThat(told()).contains(ofOrder("a"), IndexKeys.ofDeliveries());
     rows.command("a", OrderCommandKind.DELIVER, 5_000, null);
     assertThat(told())
-        .contains(ofOrder("a"), Subjects.ofRestaurant(OrderRows.RESTAURANT))
-        .doesNotContain(Subjects.ofDeliveries());
+        .contains(ofOrder("a"), IndexKeys.ofRestaurant(OrderRows.RESTAURANT))
+        .doesNotContain(IndexKeys.ofDeliveries());
   }
 
   @Test
   void a_claim_is_told_to_who_watches_the_order_and_to_who_has_it() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     told();
     rows.claim("a", "a-bob");
-    assertThat(told()).contains(ofClaim("a"), Subjects.ofCourier("a-bob"));
+    assertThat(told()).contains(ofClaim("a"), IndexKeys.ofCourier("a-bob"));
     rows.release("a", "a-bob");
     assertThat(told()).as("it is in the list of who had it").contains(ofClaim("a"));
   }
@@ -95,22 +95,22 @@ class ChangedKeysTest {
         "m",
         new PostMessage(
             ThreadKind.DIRECT,
-            Threads.between("a-ann", "a-bob"),
+            ThreadNames.between("a-ann", "a-bob"),
             BOBS_INBOX,
             null,
             ANN,
             Role.CUSTOMER,
             "Lunch?",
             1_000));
-    assertThat(told()).contains(Subjects.ofInbox(BOBS_INBOX));
+    assertThat(told()).contains(IndexKeys.ofInbox(BOBS_INBOX));
     rows.make("r", new MarkRead(BOBS_INBOX, List.of("m"), 2_000));
-    assertThat(told()).contains(Subjects.ofReads(BOBS_INBOX));
+    assertThat(told()).contains(IndexKeys.ofReads(BOBS_INBOX));
   }
 
   @Test
   void nothing_is_told_while_nobody_listens() {
     isListening = false;
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     assertThat(told()).isEmpty();
   }
 
@@ -123,11 +123,11 @@ class ChangedKeysTest {
   }
 
   private static long ofOrder(String key) {
-    Hash128 callId = CanonicalHash.parseOrderId(Samples.orderId(key)).orElseThrow();
-    return Subjects.ofOrder(new CallId(callId.high(), callId.low()));
+    Hash128 callId = DerivedIds.parseOrderId(Samples.orderId(key)).orElseThrow();
+    return IndexKeys.ofOrder(new CallId(callId.high(), callId.low()));
   }
 
   private static long ofClaim(String key) {
-    return Subjects.ofFact(OrderFacts.claimKey(Samples.orderId(key))).high();
+    return IndexKeys.ofFact(OrderFacts.claimKey(Samples.orderId(key))).high();
   }
 }

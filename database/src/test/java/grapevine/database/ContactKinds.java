@@ -10,14 +10,14 @@ import grapevine.ordering.contacts.SetAddress;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.StartTelling;
+import grapevine.ordering.orders.StartNotifications;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.telling.Occasion;
-import grapevine.ordering.telling.SaveCursor;
-import grapevine.ordering.telling.Tell;
-import grapevine.ordering.telling.Telling;
-import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.WebhookEvent;
 import java.util.List;
@@ -45,10 +45,10 @@ final class ContactKinds {
         (some, call) -> new DropSubscription(PERSON, some.pick(IDS), Universe.NOW));
     all.put(SetAddress.class, (some, call) -> address(some));
     all.put(
-        StartTelling.class,
-        (some, call) -> new StartTelling(some.order(), OrderStatus.PLACED, some.millis()));
-    all.put(Tell.class, (some, call) -> tell(some));
-    all.put(SaveCursor.class, (some, call) -> save(tell(some)));
+        StartNotifications.class,
+        (some, call) -> new StartNotifications(some.order(), OrderStatus.PLACED, some.millis()));
+    all.put(QueueNotifications.class, (some, call) -> tell(some));
+    all.put(SaveSendCursor.class, (some, call) -> save(tell(some)));
   }
 
   static List<Query<?>> looks() {
@@ -75,19 +75,19 @@ final class ContactKinds {
     return new SetAddress(PERSON, some.pick(IDS), some.chance(0.8) ? address : null, some.millis());
   }
 
-  private static Operation save(Tell tell) {
+  private static Operation save(QueueNotifications tell) {
     Action mail = Action.wanted(tell.messages().get(0).task(), tell.announce().atMillis());
-    return new SaveCursor(
+    return new SaveSendCursor(
         tell.announce(), tell.announcedBefore(), 0, tell.status(), List.of(mail), List.of());
   }
 
-  private static Tell tell(Universe some) {
+  private static QueueNotifications tell(Universe some) {
     String order = some.order();
     List<WebhookEvent> events = List.of(WebhookEvent.of(EventType.PLACED, "", some.millis()));
-    return new Tell(
-        new Announce(order, some.pick(Universe.RESTAURANTS), events, some.millis()),
+    return new QueueNotifications(
+        new QueueWebhookEvents(order, some.pick(Universe.RESTAURANTS), events, some.millis()),
         some.below(2),
         OrderStatus.PLACED,
-        List.of(new Telling(PERSON, null, order, Occasion.PLACED, some.millis())));
+        List.of(new Notification(PERSON, null, order, NotificationType.PLACED, some.millis())));
   }
 }

@@ -4,7 +4,7 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class DatabaseFixture implements BeforeEachCallback, AfterEachCallback {
   }
 
   /** From now on the reader answers as in a replica manager that asks providers. */
-  void askProviders(ProviderMode mode) {
+  void askProviders(OpenDataMode mode) {
     database.askProviders(mode);
     reader.close();
     reader = database.newReader();

@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -52,7 +52,7 @@ final class DurableReplica {
   }
 
   private static QueryReader liveReader(ReplicaDatabase database) {
-    database.askProviders(ProviderMode.AUTO);
+    database.askProviders(OpenDataMode.AUTO);
     return database.newReader();
   }
 

@@ -8,15 +8,15 @@ import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.state.Authored;
+import grapevine.ordering.state.RowsByPerson;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -74,7 +74,7 @@ class EraseRowsTest {
           OperationRow.of(1, mine.operation(ErasingDatabase.orderOf(ERASED, 0)).orElseThrow());
       PlaceOrder left = row.as(PlaceOrder.class).orElseThrow();
       assertThat(row.isErased()).isTrue();
-      assertThat(left.customerId()).isEqualTo(Erased.CUSTOMER);
+      assertThat(left.customerId()).isEqualTo(ErasedValues.CUSTOMER);
       assertThat(left.totalPence()).isEqualTo(900);
       assertThat(left.lines()).isEqualTo(ErasingDatabase.order(ERASED, MARK, 0).lines());
     }
@@ -107,7 +107,7 @@ class EraseRowsTest {
       StateRow state = StateRow.read(connection);
       long mark = new RowChecksum().add(state.sequence()).add(state.digest()).add(0).value();
       connection.update("REPLACE INTO open_work_mark VALUES (1, 0, ?)", mark);
-      connection.update("DELETE FROM open_work WHERE list = ?", Authored.by(KEPT));
+      connection.update("DELETE FROM open_work WHERE list = ?", RowsByPerson.by(KEPT));
       connection.commit();
     }
 
@@ -206,9 +206,9 @@ class EraseRowsTest {
     }
   }
 
-  private static List<Listing> authored(ErasingDatabase member, String account) {
+  private static List<WorkListEntry> authored(ErasingDatabase member, String account) {
     try (QueryReader reader = member.database.newReader()) {
-      return reader.newest(state -> state.listed(ListRange.all(Authored.by(account)), 1_000));
+      return reader.newest(state -> state.listed(ListRange.all(RowsByPerson.by(account)), 1_000));
     }
   }
 

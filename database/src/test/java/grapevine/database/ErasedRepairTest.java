@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.NameKind;
-import grapevine.ordering.erasure.AskErasure;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.CallId;
@@ -74,7 +74,7 @@ class ErasedRepairTest {
         ErasingDatabase mine = open("mine", ME);
         ErasingDatabase same = open("same", OTHER)) {
       after.fill(2);
-      after.force("earlier", new AskErasure("e0", Scope.ofGuest("g-other"), 1));
+      after.force("earlier", new RequestErasure("e0", ErasureScope.ofGuest("g-other"), 1));
       mine.follow(after);
       same.follow(after);
       after.erase();

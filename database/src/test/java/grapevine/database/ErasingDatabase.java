@@ -9,16 +9,16 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.cluster.RaiseLevel;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.DeliverTo;
@@ -86,7 +86,7 @@ final class ErasingDatabase implements AutoCloseable {
 
   /** Two accounts, whose orders, events and notices lie between one another. */
   void fill(int ordersOfEach) {
-    force("rise", new RaiseLevel(LogTail.LEVEL));
+    force("rise", new RaiseFeatureLevel(LogTail.LEVEL));
     commit();
     force(ERASED, account(ERASED, MARK));
     force(KEPT, account(KEPT, KEPT_MARK));
@@ -137,7 +137,7 @@ final class ErasingDatabase implements AutoCloseable {
         1_000 + n,
         "r1",
         "Pizza Place",
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         null,
         List.of(new QuotedLine("i1", "Margherita", 1, 900, 900, List.of())),
         900,
@@ -229,7 +229,7 @@ final class ErasingDatabase implements AutoCloseable {
   }
 
   void erase(Runnable afterEachCommit) {
-    force("ask", new AskErasure("e1", Scope.ofAccount(ERASED), NOW));
+    force("ask", new RequestErasure("e1", ErasureScope.ofAccount(ERASED), NOW));
     Eraser eraser = new Eraser(ME);
     try (QueryReader reader = database.newReader()) {
       for (int look = 0; look < LOOKS_MAX; look++) {

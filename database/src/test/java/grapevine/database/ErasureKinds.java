@@ -10,17 +10,17 @@ import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.AskErasure;
-import grapevine.ordering.erasure.AskRetention;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureQuery;
-import grapevine.ordering.erasure.ErasureTurns;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.payments.Payment;
-import grapevine.ordering.state.Authored;
+import grapevine.ordering.state.RowsByPerson;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListRange;
@@ -40,14 +40,14 @@ final class ErasureKinds {
 
   static void addTo(Map<Class<? extends Operation>, OperationKinds.Generator> all) {
     all.put(
-        AskErasure.class,
+        RequestErasure.class,
         (some, call) ->
-            new AskErasure(
-                some.pick(IDS), Scope.ofAccount(some.pick(Universe.ACCOUNTS)), some.millis()));
+            new RequestErasure(
+                some.pick(IDS), ErasureScope.ofAccount(some.pick(Universe.ACCOUNTS)), some.millis()));
     all.put(
-        AskRetention.class,
+        RequestRetentionErasure.class,
         (some, call) ->
-            new AskRetention(some.pick(List.of("rm1", "rm2")), Universe.NOW, 1 + some.below(2)));
+            new RequestRetentionErasure(some.pick(List.of("rm1", "rm2")), Universe.NOW, 1 + some.below(2)));
     all.put(
         AdvanceErasure.class,
         (some, call) -> new AdvanceErasure(some.pick(IDS), turn(some), some.millis()));
@@ -56,7 +56,7 @@ final class ErasureKinds {
         ConfirmErasures.class,
         (some, call) ->
             new ConfirmErasures(
-                Samples.ME.toString(), new ErasureTurns.Confirmed(turn(some), some.below(2))));
+                Samples.ME.toString(), new ErasureProgress.Confirmed(turn(some), some.below(2))));
   }
 
   /** Without these, no row is erased. */
@@ -64,21 +64,21 @@ final class ErasureKinds {
     String id = IDS.get(0);
     return List.of(
         ChangeSettings.ofRetention(13),
-        new AskErasure(id, Scope.ofGuest(Samples.CUSTOMER), Universe.NOW),
+        new RequestErasure(id, ErasureScope.ofGuest(Samples.CUSTOMER), Universe.NOW),
         new AdvanceErasure(id, 1, Universe.NOW),
         new AdvanceErasure(id, 2, Universe.NOW));
   }
 
   /** What the members read of erasures, and the lists in which they find a person's rows. */
   static String factsAndLists(CommittedState state) throws CommittedState.Outdated {
-    List<Object> all = new ArrayList<>(List.of(ErasureTurns.in(state::fact)));
+    List<Object> all = new ArrayList<>(List.of(ErasureProgress.in(state::fact)));
     all.add(state.fact(ForcedFacts.key("retention"), JsonNode.class));
     for (String id : IDS) {
       all.add(state.fact(Erasure.key(id), Erasure.class));
     }
     all.add(state.listed(ListRange.all(Erasure.OPEN), Query.MAX_LIMIT));
     for (String account : Universe.ACCOUNTS) {
-      all.add(state.listed(ListRange.all(Authored.by(account)), Query.MAX_LIMIT));
+      all.add(state.listed(ListRange.all(RowsByPerson.by(account)), Query.MAX_LIMIT));
     }
     return "erasures -> " + all;
   }
@@ -104,7 +104,7 @@ final class ErasureKinds {
   }
 
   static List<Query<?>> looks() {
-    Scope guest = Scope.ofGuest(Samples.CUSTOMER);
+    ErasureScope guest = ErasureScope.ofGuest(Samples.CUSTOMER);
     return List.of(
         new ErasureQuery.FindScope(Universe.ACCOUNTS.get(0), null, false),
         new ErasureQuery.CheckScope(guest, Universe.NOW),

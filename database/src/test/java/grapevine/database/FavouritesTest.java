@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.Basket;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.ReorderBasket;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
@@ -16,7 +16,7 @@ import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -56,7 +56,7 @@ class FavouritesTest {
         new QuotedLine("pilau-rice", "Pilau rice", 1, 1, 1, List.of()),
         new QuotedLine("eaten-up", "Eaten up", 1, 1, 1, List.of("Hot")),
         new QuotedLine("garlic-naan", "Garlic naan", 3, 1, 1, List.of("Extra garlic")));
-    Basket basket = basket();
+    ReorderBasket basket = basket();
     BasketLine masala = basket.request().lines().get(0);
     assertThat(masala.quantity()).isEqualTo(2);
     assertThat(masala.choices()).hasSize(choices().size());
@@ -64,7 +64,7 @@ class FavouritesTest {
         .isEqualTo(
             new QuoteRequest(
                 INDIAN,
-                Service.DELIVERY,
+                FulfilmentType.DELIVERY,
                 "DH1 3LE",
                 List.of(
                     masala,
@@ -74,12 +74,12 @@ class FavouritesTest {
                 0));
     assertThat(basket.missing())
         .containsExactly(
-            new Basket.Missing("eaten-up", "Eaten up", null),
-            new Basket.Missing("garlic-naan", "Garlic naan", "Extra garlic"));
+            new ReorderBasket.Missing("eaten-up", "Eaten up", null),
+            new ReorderBasket.Missing("garlic-naan", "Garlic naan", "Extra garlic"));
     DishDetails off =
         new DishDetails("Sides", "Pilau rice", 1, List.of(), List.of(), false, null, null, null);
-    make("e", 9, new KitchenEdit.EditDish(INDIAN, "pilau-rice", off, 1));
-    assertThat(basket().missing()).contains(new Basket.Missing("pilau-rice", "Pilau rice", null));
+    make("e", 9, new RestaurantEdit.EditDish(INDIAN, "pilau-rice", off, 1));
+    assertThat(basket().missing()).contains(new ReorderBasket.Missing("pilau-rice", "Pilau rice", null));
     assertThat(data.answer(new OrderQuery.GetBasket(orderId("o"), "c-other", null)))
         .isInstanceOf(Answer.NotFound.class);
   }
@@ -104,7 +104,7 @@ class FavouritesTest {
             1,
             INDIAN,
             "Indian",
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             new Postcode("DH1 3LE"),
             List.of(lines),
             4,
@@ -137,7 +137,7 @@ class FavouritesTest {
         .toList();
   }
 
-  private Basket basket() {
+  private ReorderBasket basket() {
     return data.found(new OrderQuery.GetBasket(orderId("o"), CUSTOMER, null)).basket();
   }
 }

@@ -4,7 +4,7 @@ import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.GroupCommit;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.VectorTimestamp;
@@ -49,7 +49,7 @@ class GroupCommitTest {
     Path events = directory.resolve("syncs.jfr");
     try (ReplicaDatabase database = Samples.open(directory);
         Recording recording = new Recording()) {
-      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseLevel(LogTail.LEVEL)));
+      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseFeatureLevel(LogTail.LEVEL)));
       database.commit();
       long walBytes = database.walBytes();
       recording.enable("jdk.FileForce").withoutThreshold();

@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -27,9 +27,9 @@ import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -66,7 +66,7 @@ class KitchenAnswersTest {
   void an_edited_dish_is_on_the_menu_and_in_quotes_and_orders_at_its_new_price() {
     long before = quote(line(RICE, 2)).subtotalPence();
     DishDetails rice = dish(RICE).details();
-    make("e", new KitchenEdit.EditDish(RESTAURANT, RICE, details(rice, "Rice, yellow", 401), 1));
+    make("e", new RestaurantEdit.EditDish(RESTAURANT, RICE, details(rice, "Rice, yellow", 401), 1));
     assertThat(item(RICE).orElseThrow().name()).isEqualTo("Rice, yellow");
     assertThat(quote(line(RICE, 2)).subtotalPence()).isEqualTo(802).isNotEqualTo(before);
     assertThat(prepared(line(RICE, 2)).quote().subtotalPence()).isEqualTo(802);
@@ -74,24 +74,24 @@ class KitchenAnswersTest {
 
   @Test
   void a_dish_keeps_its_options_when_it_is_edited() {
-    KitchenDish withOptions =
+    ConfiguredDish withOptions =
         kitchen().dishes().stream().filter(dish -> !dish.options().isEmpty()).findFirst().get();
     DishDetails edited = details(withOptions.details(), "Another name", 1);
-    make("e", new KitchenEdit.EditDish(RESTAURANT, withOptions.id(), edited, 1));
+    make("e", new RestaurantEdit.EditDish(RESTAURANT, withOptions.id(), edited, 1));
     assertThat(item(withOptions.id()).orElseThrow().options()).isEqualTo(withOptions.options());
   }
 
   @Test
   void a_dish_off_the_menu_cannot_be_ordered_and_one_switched_off_is_out_of_stock() {
     DishDetails rice = dish(RICE).details();
-    make("s", new KitchenEdit.SwitchDish(RESTAURANT, RICE, false, 1, null));
+    make("s", new RestaurantEdit.SetDishAvailability(RESTAURANT, RICE, false, 1, null));
     assertThat(item(RICE).orElseThrow().inStock()).isFalse();
     assertThat(codes(quote(line(RICE, 1)))).contains(Code.ITEM_OUT_OF_STOCK);
-    make("e", new KitchenEdit.EditDish(RESTAURANT, RICE, offMenu(rice), 1));
+    make("e", new RestaurantEdit.EditDish(RESTAURANT, RICE, offMenu(rice), 1));
     assertThat(item(RICE)).isEmpty();
     assertThat(codes(quote(line(RICE, 1)))).containsExactly(Code.ITEM_UNKNOWN, Code.BELOW_MINIMUM);
     assertThat(dish(RICE).onMenu()).isFalse();
-    make("t", new KitchenEdit.SwitchDish(RESTAURANT, RICE, true, 1, null));
+    make("t", new RestaurantEdit.SetDishAvailability(RESTAURANT, RICE, true, 1, null));
     assertThat(dish(RICE).inStock()).isTrue();
     assertThat(item(RICE)).isEmpty();
   }
@@ -99,7 +99,7 @@ class KitchenAnswersTest {
   @Test
   void a_new_dish_stands_under_its_heading_can_be_ordered_found_and_edited() {
     String id = dishId("new");
-    make("new", new KitchenEdit.AddDish(RESTAURANT, id, details("Puddings", "Halwa", 390), 1));
+    make("new", new RestaurantEdit.AddDish(RESTAURANT, id, details("Puddings", "Halwa", 390), 1));
     make("new2", add("new2", "Kulfi"));
     assertThat(item(id).orElseThrow().pricePence()).isEqualTo(390);
     assertThat(menu().categories().get(menu().categories().size() - 1).items())
@@ -107,7 +107,7 @@ class KitchenAnswersTest {
         .containsExactly("Halwa", "Kulfi");
     assertThat(codes(quote(line(id, 3)))).isEmpty();
     assertThat(found("halwa", false)).containsExactly(RESTAURANT);
-    make("e", new KitchenEdit.EditDish(RESTAURANT, id, details("Puddings", "Sooji", 400), 1));
+    make("e", new RestaurantEdit.EditDish(RESTAURANT, id, details("Puddings", "Sooji", 400), 1));
     assertThat(item(id).orElseThrow().name()).isEqualTo("Sooji");
     assertThat(found("halwa", false)).isEmpty();
     assertThat(kitchen().added()).isEqualTo(2);
@@ -118,16 +118,16 @@ class KitchenAnswersTest {
     long lateNight = Instant.parse("2026-11-22T01:30:00Z").toEpochMilli();
     Map<String, List<List<String>>> week = Map.of("sat", List.of(List.of("18:00", "02:00")));
     assertThat(restaurant(lateNight).openNow()).isFalse();
-    make("h", new KitchenEdit.SetHours(RESTAURANT, OpeningHours.ofTemplate(week), 1));
+    make("h", new RestaurantEdit.SetHours(RESTAURANT, OpeningHours.ofTemplate(week), 1));
     assertThat(restaurant(lateNight).openNow()).isTrue();
     assertThat(restaurant(lateNight + 30 * 60_000).openNow()).isFalse();
     assertThat(found("pilau", true)).contains(RESTAURANT);
-    make("p", new KitchenEdit.SetPause(RESTAURANT, EVENING + 1, 1));
+    make("p", new RestaurantEdit.SetPause(RESTAURANT, EVENING + 1, 1));
     assertThat(restaurant(EVENING).openNow()).isFalse();
     assertThat(restaurant(EVENING + 1).openNow()).isTrue();
     assertThat(codes(quote(line(RICE, 9)))).contains(Code.CLOSED);
     assertThat(found("pilau", true)).doesNotContain(RESTAURANT);
-    make("r", new KitchenEdit.SetPause(RESTAURANT, null, 1));
+    make("r", new RestaurantEdit.SetPause(RESTAURANT, null, 1));
     assertThat(restaurant(EVENING).openNow()).isTrue();
   }
 
@@ -135,7 +135,7 @@ class KitchenAnswersTest {
   void terms_are_in_the_list_and_in_the_quote_and_the_reach_stays() {
     List<Band> bands = List.of(new Band(0, 333), new Band(3_000, 0));
     int reach = kitchen().terms().radiusMetres();
-    make("t", new KitchenEdit.SetTerms(RESTAURANT, 777, bands, 1));
+    make("t", new RestaurantEdit.SetTerms(RESTAURANT, 777, bands, 1));
     assertThat(restaurant(EVENING).minimumOrderPence()).isEqualTo(777);
     assertThat(restaurant(EVENING).deliveryFeePence()).isEqualTo(333);
     assertThat(quote(line(RICE, 3)).deliveryFeePence()).isEqualTo(333);
@@ -149,9 +149,9 @@ class KitchenAnswersTest {
     List<LogRecord> edits = new ArrayList<>();
     edits.add(of(ME, 1, "a", 7, edit(details(rice, "A", 100))));
     edits.add(of(OTHER, 1, "b", 7, edit(details(rice, "B", 200))));
-    edits.add(of(ME, 2, "c", 5, new KitchenEdit.SwitchDish(RESTAURANT, RICE, false, 1, null)));
-    edits.add(of(OTHER, 2, "d", 9, new KitchenEdit.SetPause(RESTAURANT, 5L, 1)));
-    edits.add(of(ME, 3, "e", 8, new KitchenEdit.SetPause(RESTAURANT, null, 1)));
+    edits.add(of(ME, 2, "c", 5, new RestaurantEdit.SetDishAvailability(RESTAURANT, RICE, false, 1, null)));
+    edits.add(of(OTHER, 2, "d", 9, new RestaurantEdit.SetPause(RESTAURANT, 5L, 1)));
+    edits.add(of(ME, 3, "e", 8, new RestaurantEdit.SetPause(RESTAURANT, null, 1)));
     edits.add(of(OTHER, 3, "f", 3, edit(details(rice, "too old", 300))));
     edits.add(of(ME, 4, "new", 4, add("new", "Kulfi")));
     edits.add(of(OTHER, 4, "x", 4, add("x", "Halwa")));
@@ -168,7 +168,7 @@ class KitchenAnswersTest {
         second.commit();
         assertThat(kitchen(there)).isNotNull();
       }
-      KitchenDish now = dish(RICE);
+      ConfiguredDish now = dish(RICE);
       boolean isFirst = Samples.callId("a").compareTo(Samples.callId("b")) > 0;
       assertThat(now.name()).isEqualTo(isFirst ? "A" : "B");
       assertThat(now.pricePence()).isEqualTo(isFirst ? 100 : 200);
@@ -182,12 +182,12 @@ class KitchenAnswersTest {
 
   @Test
   void an_edit_of_what_is_not_there_has_no_effect() {
-    Kitchen before = kitchen();
-    make("a", new KitchenEdit.SwitchDish(RESTAURANT, "no-such-dish", false, 1, null));
-    make("b", new KitchenEdit.SetPause("no-such-restaurant", EVENING * 2, 1));
+    RestaurantConfiguration before = kitchen();
+    make("a", new RestaurantEdit.SetDishAvailability(RESTAURANT, "no-such-dish", false, 1, null));
+    make("b", new RestaurantEdit.SetPause("no-such-restaurant", EVENING * 2, 1));
     // Under the id of another call.
-    make("c", new KitchenEdit.AddDish(RESTAURANT, dishId("d"), details("X", "Y", 1), 1));
-    String odd = Json.text(new KitchenEdit.SetPause(RESTAURANT, 5L, 1)).replace("5", "\"soon\"");
+    make("c", new RestaurantEdit.AddDish(RESTAURANT, dishId("d"), details("X", "Y", 1), 1));
+    String odd = Json.text(new RestaurantEdit.SetPause(RESTAURANT, 5L, 1)).replace("5", "\"soon\"");
     execute("d", Payload.of(odd.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
     assertThat(kitchen()).isEqualTo(before);
     assertThat(codes(quote(line(RICE, 9)))).isEmpty();
@@ -195,7 +195,7 @@ class KitchenAnswersTest {
 
   @Test
   void an_order_keeps_the_prices_that_it_was_placed_at() {
-    make("o", Samples.order("o", Service.COLLECTION, 5));
+    make("o", Samples.order("o", FulfilmentType.COLLECTION, 5));
     make("e", edit(details("X", "Y", 77)));
     assertThat(data.found(new OrderQuery.GetOrder(orderId("o"), CUSTOMER)).order().totalPence())
         .isEqualTo(900);
@@ -227,11 +227,11 @@ class KitchenAnswersTest {
   }
 
   private Operation edit(DishDetails details) {
-    return new KitchenEdit.EditDish(RESTAURANT, RICE, details, 1);
+    return new RestaurantEdit.EditDish(RESTAURANT, RICE, details, 1);
   }
 
   private static Operation add(String key, String name) {
-    return new KitchenEdit.AddDish(RESTAURANT, dishId(key), details("Puddings", name, 300), 1);
+    return new RestaurantEdit.AddDish(RESTAURANT, dishId(key), details("Puddings", name, 300), 1);
   }
 
   private static DishDetails details(String category, String name, long pence) {
@@ -258,7 +258,7 @@ class KitchenAnswersTest {
   }
 
   private static String dishId(String key) {
-    return CanonicalHash.dishId(callHash(key));
+    return DerivedIds.dishId(callHash(key));
   }
 
   private static LogRecord of(MemberId origin, long n, String key, long stamp, Operation edit) {
@@ -273,16 +273,16 @@ class KitchenAnswersTest {
     data.commit(record(ME, ++lamport, key, lamport, payload));
   }
 
-  private Kitchen kitchen() {
+  private RestaurantConfiguration kitchen() {
     return kitchen(data.reader());
   }
 
-  private static Kitchen kitchen(QueryReader from) {
+  private static RestaurantConfiguration kitchen(QueryReader from) {
     Answer answer = answer(from, new RestaurantQuery.GetKitchen(RESTAURANT, OPERATOR));
     return ((RestaurantQuery.FoundKitchen) answer).kitchen();
   }
 
-  private KitchenDish dish(String id) {
+  private ConfiguredDish dish(String id) {
     return kitchen().dish(id).orElseThrow();
   }
 
@@ -302,14 +302,14 @@ class KitchenAnswersTest {
   }
 
   private static QuoteRequest request(BasketLine line) {
-    return new QuoteRequest(RESTAURANT, Service.DELIVERY, "DH1 3LE", List.of(line), null, 0);
+    return new QuoteRequest(RESTAURANT, FulfilmentType.DELIVERY, "DH1 3LE", List.of(line), null, 0);
   }
 
   private Quote quote(BasketLine line) {
     return data.found(new OrderQuery.GetQuote(request(line), EVENING)).quote();
   }
 
-  private OrderQuery.Prepared prepared(BasketLine line) {
+  private OrderQuery.PreparedOrder prepared(BasketLine line) {
     var query = new OrderQuery.PrepareOrder(orderId("p"), CUSTOMER, request(line), EVENING, false);
     return data.found(query);
   }

@@ -6,15 +6,15 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Drivers;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.shops.SetDishPhoto;
-import grapevine.ordering.shops.SetLook;
-import grapevine.ordering.shops.SetShopAddress;
+import grapevine.ordering.shops.SetShopBranding;
+import grapevine.ordering.shops.SetShopSlug;
 import java.util.List;
 import java.util.Map;
 
@@ -31,59 +31,59 @@ final class KitchenKinds {
 
   static void addTo(Map<Class<? extends Operation>, Generator> all) {
     all.put(
-        KitchenEdit.AddDish.class,
+        RestaurantEdit.AddDish.class,
         (some, call) ->
-            new KitchenEdit.AddDish(
+            new RestaurantEdit.AddDish(
                 restaurant(some), Universe.dishId(call), dish(some), some.millis()));
     all.put(
-        KitchenEdit.EditDish.class,
+        RestaurantEdit.EditDish.class,
         (some, call) ->
-            new KitchenEdit.EditDish(
+            new RestaurantEdit.EditDish(
                 restaurant(some), some.pick(Universe.DISHES), dish(some), some.millis()));
     all.put(
-        KitchenEdit.SwitchDish.class,
+        RestaurantEdit.SetDishAvailability.class,
         (some, call) ->
-            new KitchenEdit.SwitchDish(
+            new RestaurantEdit.SetDishAvailability(
                 restaurant(some),
                 some.pick(Universe.DISHES),
                 some.chance(0.5),
                 some.millis(),
                 null));
     all.put(
-        KitchenEdit.SetHours.class,
+        RestaurantEdit.SetHours.class,
         (some, call) ->
-            new KitchenEdit.SetHours(restaurant(some), some.pick(HOURS), some.millis()));
+            new RestaurantEdit.SetHours(restaurant(some), some.pick(HOURS), some.millis()));
     all.put(
-        KitchenEdit.SetPause.class,
+        RestaurantEdit.SetPause.class,
         (some, call) ->
-            new KitchenEdit.SetPause(
+            new RestaurantEdit.SetPause(
                 restaurant(some),
                 some.chance(0.3) ? null : Long.valueOf(some.millis() + 1 + some.below(2)),
                 some.millis()));
     all.put(
-        KitchenEdit.SetTerms.class,
+        RestaurantEdit.SetTerms.class,
         (some, call) ->
-            new KitchenEdit.SetTerms(
+            new RestaurantEdit.SetTerms(
                 restaurant(some),
                 500L * some.below(3),
                 List.of(new DeliveryTerms.Band(0, 100L * some.below(3))),
                 some.millis()));
     all.put(
-        KitchenEdit.SetDrivers.class,
+        RestaurantEdit.SetDrivers.class,
         (some, call) ->
-            new KitchenEdit.SetDrivers(
-                restaurant(some), some.pick(List.of(Drivers.values())), some.millis()));
+            new RestaurantEdit.SetDrivers(
+                restaurant(some), some.pick(List.of(DriverPolicy.values())), some.millis()));
     all.put(
-        KitchenEdit.SetPaymentMethods.class,
+        RestaurantEdit.SetPaymentMethods.class,
         (some, call) ->
-            new KitchenEdit.SetPaymentMethods(
+            new RestaurantEdit.SetPaymentMethods(
                 restaurant(some),
                 List.of(PaymentMethod.CASH, some.pick(List.of(PaymentMethod.values()))),
                 some.millis()));
     all.put(
-        KitchenEdit.SetStripeAccount.class,
+        RestaurantEdit.SetStripeAccount.class,
         (some, call) ->
-            new KitchenEdit.SetStripeAccount(
+            new RestaurantEdit.SetStripeAccount(
                 restaurant(some),
                 some.chance(0.2) ? null : "acct_" + some.below(3),
                 some.millis()));
@@ -114,18 +114,18 @@ final class KitchenKinds {
 
   private static void addProfiles(Map<Class<? extends Operation>, Generator> all) {
     all.put(
-        KitchenEdit.SetProfile.class,
-        (some, call) -> new KitchenEdit.SetProfile(restaurant(some), profile(some), some.millis()));
+        RestaurantEdit.SetProfile.class,
+        (some, call) -> new RestaurantEdit.SetProfile(restaurant(some), profile(some), some.millis()));
     all.put(
-        KitchenEdit.SetListed.class,
+        RestaurantEdit.SetListed.class,
         (some, call) ->
-            new KitchenEdit.SetListed(restaurant(some), some.chance(0.5), some.millis()));
+            new RestaurantEdit.SetListed(restaurant(some), some.chance(0.5), some.millis()));
     all.put(
-        KitchenEdit.SetMenu.class,
+        RestaurantEdit.SetMenu.class,
         (some, call) ->
-            new KitchenEdit.SetMenu(
+            new RestaurantEdit.SetMenu(
                 restaurant(some),
-                List.of(new KitchenEdit.MenuDish(some.pick(Universe.DISHES), dish(some))),
+                List.of(new RestaurantEdit.MenuDish(some.pick(Universe.DISHES), dish(some))),
                 some.millis()));
   }
 
@@ -168,9 +168,9 @@ final class KitchenKinds {
 
   private static void addShops(Map<Class<? extends Operation>, Generator> all) {
     all.put(
-        SetLook.class,
+        SetShopBranding.class,
         (some, call) ->
-            new SetLook(
+            new SetShopBranding(
                 restaurant(some),
                 "#00000" + some.below(3),
                 photo(some),
@@ -182,9 +182,9 @@ final class KitchenKinds {
             new SetDishPhoto(
                 restaurant(some), some.pick(Universe.DISHES), photo(some), some.millis()));
     all.put(
-        SetShopAddress.class,
+        SetShopSlug.class,
         (some, call) ->
-            new SetShopAddress(
+            new SetShopSlug(
                 restaurant(some), List.of("shop-" + some.below(2)), some.chance(0.3)));
   }
 

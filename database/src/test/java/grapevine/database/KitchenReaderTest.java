@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.restaurants.KitchenEdit;
-import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantKeys;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.IndexEntry;
@@ -35,13 +35,13 @@ class KitchenReaderTest {
     RecentRows rows = new RecentRows();
     rows.put(pause(1, "own", RESTAURANT, 7, 2));
     rows.put(pause(2, "other", "dh1-3le-thai", 9, 3));
-    assertThat(pausedUntil(rows, 2, new RestaurantMemory())).isEqualTo(7);
+    assertThat(pausedUntil(rows, 2, new QueryCaches())).isEqualTo(7);
   }
 
   @Test
   void what_is_remembered_is_neither_shown_too_early_nor_kept_too_long()
       throws CommittedState.Outdated {
-    RestaurantMemory memory = new RestaurantMemory();
+    QueryCaches memory = new QueryCaches();
     RecentRows rows = new RecentRows();
     OperationRow first = pause(1, "1", RESTAURANT, 7, 2);
     rows.put(first);
@@ -56,7 +56,7 @@ class KitchenReaderTest {
     assertThat(pausedUntil(rows, 2, memory)).isEqualTo(9);
   }
 
-  private Long pausedUntil(RecentRows rows, long sequence, RestaurantMemory memory)
+  private Long pausedUntil(RecentRows rows, long sequence, QueryCaches memory)
       throws CommittedState.Outdated {
     ReadView view =
         new ReadView(
@@ -66,7 +66,7 @@ class KitchenReaderTest {
             0,
             FeatureLevel.KNOWN,
             rows);
-    return new KitchenReader(new CommittedState(WrittenRows.NONE, view), memory, CATALOGUE)
+    return new RestaurantReader(new CommittedState(WrittenRows.NONE, view), memory, CATALOGUE)
         .find(RESTAURANT)
         .orElseThrow()
         .kitchen()
@@ -76,11 +76,11 @@ class KitchenReaderTest {
   /** Indexed for the one restaurant, whatever it says. */
   private static OperationRow pause(
       long sequence, String key, String says, long until, long lamport) {
-    Operation pause = new KitchenEdit.SetPause(says, until, 1);
+    Operation pause = new RestaurantEdit.SetPause(says, until, 1);
     IndexEntry indexEntry =
         new IndexEntry(
-            KitchenEdit.SetPause.KIND,
-            KitchenEdit.SetPause.KIND.register(RESTAURANT),
+            RestaurantEdit.SetPause.KIND,
+            RestaurantEdit.SetPause.KIND.register(RESTAURANT),
             RestaurantKeys.editsOf(RESTAURANT),
             lamport);
     Payload body = Payload.of(Json.bytes(pause));

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -29,7 +29,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.VectorTimestamp;
@@ -113,11 +113,11 @@ class LimitedBasketTest {
     QuoteRequest welcome = basket("welcome10", 20);
     assertThat(prepared(welcome).voucherUse()).isNull();
     assertThat(prepared(welcome).mustBeForced()).isFalse();
-    decide(new RaiseLevel(FeatureLevel.ABOVE_FIRST));
-    OrderQuery.Prepared prepared = prepared(welcome);
-    assertThat(prepared.voucherUse()).isEqualTo(new VoucherUse(null, 1));
+    decide(new RaiseFeatureLevel(FeatureLevel.ABOVE_FIRST));
+    OrderQuery.PreparedOrder prepared = prepared(welcome);
+    assertThat(prepared.voucherUse()).isEqualTo(new VoucherUsageLimit(null, 1));
     assertThat(prepared.mustBeForced()).isTrue();
-    assertThat(prepared(basket("FIVER", 20)).voucherUse()).isEqualTo(new VoucherUse(100, null));
+    assertThat(prepared(basket("FIVER", 20)).voucherUse()).isEqualTo(new VoucherUsageLimit(100, null));
     assertThat(prepared(basket("FREEDEL", 20)).mustBeForced()).isFalse();
 
     decide("k", placement("k", prepared.quote(), "welcome10", prepared.voucherUse()));
@@ -210,7 +210,7 @@ class LimitedBasketTest {
         java.util.Arrays.stream(quantities)
             .mapToObj(quantity -> new BasketLine("pilau-rice", quantity, List.of()))
             .toList();
-    return new QuoteRequest(RESTAURANT, Service.COLLECTION, null, lines, voucher, 0);
+    return new QuoteRequest(RESTAURANT, FulfilmentType.COLLECTION, null, lines, voucher, 0);
   }
 
   private Quote quote(String voucher, int... quantities) {
@@ -220,7 +220,7 @@ class LimitedBasketTest {
     return quote;
   }
 
-  private OrderQuery.Prepared prepared(QuoteRequest basket) {
+  private OrderQuery.PreparedOrder prepared(QuoteRequest basket) {
     var query =
         new OrderQuery.PrepareOrder(Samples.orderId("other"), CUSTOMER, basket, EVENING, false);
     return data.found(query);
@@ -228,7 +228,7 @@ class LimitedBasketTest {
 
   private String claim(String orderId) {
     DeliveryQuery.FoundClaim claim = data.found(new DeliveryQuery.GetClaim(orderId));
-    assertThat(claim.service()).isEqualTo(Service.COLLECTION);
+    assertThat(claim.service()).isEqualTo(FulfilmentType.COLLECTION);
     assertThat(claim.status()).isEqualTo(OrderStatus.PLACED);
     return claim.courier();
   }
@@ -243,7 +243,7 @@ class LimitedBasketTest {
   }
 
   private static Operation placement(
-      String key, Quote quote, String voucher, VoucherUse voucherUse) {
+      String key, Quote quote, String voucher, VoucherUsageLimit voucherUse) {
     return new PlaceOrder(
         Samples.orderId(key),
         CUSTOMER,
@@ -251,7 +251,7 @@ class LimitedBasketTest {
         EVENING,
         RESTAURANT,
         "R",
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         quote.lines(),
         quote.subtotalPence(),

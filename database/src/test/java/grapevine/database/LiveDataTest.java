@@ -11,7 +11,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.Quote;
@@ -22,18 +22,18 @@ import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.AreaLoaded;
-import grapevine.ordering.places.ProviderFact.AreaWanted;
-import grapevine.ordering.places.ProviderFact.PostcodeResolved;
-import grapevine.ordering.places.ProviderFact.PostcodeWanted;
-import grapevine.ordering.places.ProviderFact.RatingsLoaded;
-import grapevine.ordering.places.ProviderFact.RatingsWanted;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
-import grapevine.ordering.places.ProviderMode;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
+import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.Tile;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantPage;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -69,7 +69,7 @@ class LiveDataTest {
 
   @BeforeEach
   void askProviders() {
-    data.askProviders(ProviderMode.AUTO);
+    data.askProviders(OpenDataMode.AUTO);
   }
 
   @Test
@@ -80,7 +80,7 @@ class LiveDataTest {
             Answer.Awaiting.class,
             awaiting ->
                 assertThat(awaiting.wants())
-                    .containsExactly(PostcodeWanted.now(DURHAM, NOW), AreaWanted.now(TILE, NOW)));
+                    .containsExactly(PostcodeRequested.now(DURHAM, NOW), AreaRequested.now(TILE, NOW)));
     assertThat(page(answer).items())
         .isNotEmpty()
         .allMatch(RestaurantSummary::degraded)
@@ -106,7 +106,7 @@ class LiveDataTest {
     QuoteRequest request =
         new QuoteRequest(
             open,
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             FAR.text(),
             List.of(new BasketLine(dish.id(), 9, List.of())),
             null,
@@ -114,7 +114,7 @@ class LiveDataTest {
     assertThat(quote(request).issues())
         .allMatch(issue -> issue.code().name().startsWith("CHOICES"))
         .hasSizeLessThan(2);
-    make(new KitchenEdit.SetPause(open, NOW + 1, NOW));
+    make(new RestaurantEdit.SetPause(open, NOW + 1, NOW));
     assertThat(summary(open).openNow()).isFalse();
     for (String nobodys : List.of("ze1-0aa-nothing", "ze1-0ab-burger", "ze1-burger", "burger")) {
       assertThat(data.answer(new RestaurantQuery.GetRestaurant(nobodys, NOW)))
@@ -155,15 +155,15 @@ class LiveDataTest {
     QuoteRequest request =
         new QuoteRequest(
             ANN,
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             DURHAM.text(),
             List.of(new BasketLine(dish, 9, List.of())),
             null,
             0);
     assertThat(quote(request).orderable()).isTrue();
-    make(new KitchenEdit.SwitchDish(ANN, dish, false, NOW, null));
+    make(new RestaurantEdit.SetDishAvailability(ANN, dish, false, NOW, null));
     assertThat(quote(request).orderable()).isFalse();
-    make(new KitchenEdit.SetPause(ANN, NOW + 1, NOW));
+    make(new RestaurantEdit.SetPause(ANN, NOW + 1, NOW));
     assertThat(summary(ANN).openNow()).isFalse();
     assertThat(data.answer(new RestaurantQuery.GetRestaurant("osm-node-404", NOW)))
         .isInstanceOf(Answer.NotFound.class);
@@ -172,12 +172,12 @@ class LiveDataTest {
   @Test
   void a_place_that_does_not_deliver_is_offered_for_collection_only() {
     loadDurham(NOW);
-    make(restaurant(ANN, "Ann's", NOW + 1).serving(Service.COLLECTION));
-    for (Service service : Service.values()) {
+    make(restaurant(ANN, "Ann's", NOW + 1).serving(FulfilmentType.COLLECTION));
+    for (FulfilmentType service : FulfilmentType.values()) {
       List<QuoteIssue> issues =
           quote(new QuoteRequest(ANN, service, DURHAM.text(), List.of(), null, 0)).issues();
       assertThat(issues.stream().anyMatch(it -> it.code() == Code.SERVICE_NOT_OFFERED))
-          .isEqualTo(service == Service.DELIVERY);
+          .isEqualTo(service == FulfilmentType.DELIVERY);
     }
   }
 
@@ -196,7 +196,7 @@ class LiveDataTest {
     assertThat(stale)
         .isInstanceOfSatisfying(
             Answer.Awaiting.class,
-            awaiting -> assertThat(awaiting.wants()).containsExactly(AreaWanted.now(TILE, NOW)));
+            awaiting -> assertThat(awaiting.wants()).containsExactly(AreaRequested.now(TILE, NOW)));
     assertThat(page(stale).items())
         .hasSize(2)
         .allMatch(RestaurantSummary::degraded)
@@ -252,7 +252,7 @@ class LiveDataTest {
 
   @Test
   void live_shows_an_empty_page_in_the_place_of_samples_and_says_so() {
-    data.database().askProviders(ProviderMode.LIVE);
+    data.database().askProviders(OpenDataMode.LIVE);
     try (QueryReader live = data.database().newReader()) {
       Answer.Awaiting unknown = (Answer.Awaiting) answer(live, find(DURHAM));
       assertThat(unknown.answer()).isInstanceOf(Answer.NotFound.class);
@@ -271,14 +271,14 @@ class LiveDataTest {
     long day = TimeUnit.DAYS.toMillis(1);
     loadDurham(NOW - day);
     Answer.Awaiting answer = (Answer.Awaiting) data.answer(find(DURHAM));
-    assertThat(answer.wants()).containsExactly(RatingsWanted.now(TILE, NOW));
+    assertThat(answer.wants()).containsExactly(RatingsRequested.now(TILE, NOW));
     assertThat(page(answer).degraded()).isFalse();
-    try (ProviderWants wants = data.database().providerWants()) {
-      assertThat(wants.isMet(RatingsWanted.now(TILE, NOW), NOW)).isFalse();
+    try (OpenDataRequests wants = data.database().providerWants()) {
+      assertThat(wants.isMet(RatingsRequested.now(TILE, NOW), NOW)).isFalse();
       make(new RatingsLoaded(TILE, NOW));
-      assertThat(wants.isMet(RatingsWanted.now(TILE, NOW), NOW)).isTrue();
+      assertThat(wants.isMet(RatingsRequested.now(TILE, NOW), NOW)).isTrue();
       assertThat(data.answer(find(DURHAM))).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
-      assertThat(wants.isMet(RatingsWanted.now(TILE, NOW), NOW + day)).isFalse();
+      assertThat(wants.isMet(RatingsRequested.now(TILE, NOW), NOW + day)).isFalse();
     }
   }
 
@@ -314,9 +314,9 @@ class LiveDataTest {
     facts.add(of(5, 9, area(NOW + 1, ANN)));
     facts.add(of(6, 3, postcode(DURHAM, 54.768, -1.573, NOW)));
     facts.add(of(7, 3, postcode(DURHAM, 54.769, -1.573, NOW)));
-    facts.add(of(8, 3, AreaWanted.now(TILE, NOW)));
-    facts.add(of(9, 3, PostcodeWanted.now(DURHAM, NOW)));
-    facts.add(of(10, 3, new ProviderFact.ProviderSilenced("osm", NOW)));
+    facts.add(of(8, 3, AreaRequested.now(TILE, NOW)));
+    facts.add(of(9, 3, PostcodeRequested.now(DURHAM, NOW)));
+    facts.add(of(10, 3, new OpenDataUpdate.ProviderRateLimited("osm", NOW)));
     try (ReplicaDatabase second = Samples.open(directory.resolve("two"), 1);
         QueryReader there = second.newReader()) {
       for (LogRecord fact : facts) {
@@ -405,7 +405,7 @@ class LiveDataTest {
     return data.found(new OrderQuery.GetQuote(request, NOW)).quote();
   }
 
-  private static LogRecord of(long n, long stamp, ProviderFact fact) {
+  private static LogRecord of(long n, long stamp, OpenDataUpdate fact) {
     return record(n % 2 == 0 ? ME : OTHER, n, "fact-" + n, stamp, Payload.of(Json.bytes(fact)));
   }
 

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -169,7 +169,7 @@ class LogTailTest {
   @Test
   void there_is_no_tail_below_its_level() {
     try (ReplicaDatabase database = Samples.open(data(), 2)) {
-      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseLevel(LogTail.LEVEL - 1)));
+      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseFeatureLevel(LogTail.LEVEL - 1)));
       for (int n = 1; n <= 5; n++) {
         LogRecord order = Samples.record(ME, n, "k" + n, n, Samples.place("k" + n, n, n));
         database.append(order);

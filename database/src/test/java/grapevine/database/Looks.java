@@ -3,8 +3,8 @@ package grapevine.database;
 import grapevine.common.Hash128;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Service;
-import grapevine.ordering.Watched;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.Role;
@@ -14,7 +14,7 @@ import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.office.OfficeQuery;
-import grapevine.ordering.office.Stuck;
+import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
@@ -80,12 +80,12 @@ final class Looks {
     all.addAll(WebhookKinds.looks());
     all.addAll(MailKinds.looks());
     all.addAll(ErasureKinds.looks());
-    all.add(new OfficeQuery.SeekAccounts("", null, null));
-    all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));
-    all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));
-    all.add(new OfficeQuery.ListCases(null, null));
-    all.add(new OfficeQuery.ListComparisons(null));
-    all.add(new OfficeQuery.ListRecord(null, LIMIT, null));
+    all.add(new OfficeQuery.SearchAccounts("", null, null));
+    all.add(new OfficeQuery.SearchRestaurants("", Universe.RESTAURANTS.get(0)));
+    all.add(new OfficeQuery.SearchStuckOrders(StuckReason.UNANSWERED, Universe.NOW, null));
+    all.add(new OfficeQuery.ListPaymentIssues(null, null));
+    all.add(new OfficeQuery.ListReconciliations(null));
+    all.add(new OfficeQuery.ListAuditLog(null, LIMIT, null));
     all.add(new ListVouchers(null, null, LIMIT, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
@@ -93,11 +93,11 @@ final class Looks {
     all.add(new DeliveryQuery.ListOffersNear(durham, LIMIT, null, Universe.NOW));
     all.add(
         new DeliveryQuery.ListOffersNear(OfferArea.of(List.of("ZE1")), LIMIT, null, Universe.NOW));
-    List<ReadWatched.Asked> boards = new ArrayList<>();
+    List<ReadWatched.TargetRequest> boards = new ArrayList<>();
     for (String restaurant : Universe.RESTAURANTS) {
       boards.add(
-          new ReadWatched.Asked(
-              new Watched.Board(restaurant, Watched.Status.OPEN, LIMIT), List.of()));
+          new ReadWatched.TargetRequest(
+              new WatchTarget.KitchenBoard(restaurant, WatchTarget.Status.OPEN, LIMIT), List.of()));
     }
     all.add(new ReadWatched(boards, Universe.NOW));
     addOfShops(all);
@@ -107,7 +107,7 @@ final class Looks {
   private static void addOfCall(CallId call, List<Query<?>> all) {
     String order = Universe.orderId(call);
     all.add(new OrderQuery.GetOrder(order, OPERATOR));
-    all.add(new MessageQuery.GetOrderPart(order, OPERATOR));
+    all.add(new MessageQuery.GetOrderRoles(order, OPERATOR));
     all.add(new DeliveryQuery.GetClaim(order));
     all.add(new OrderQuery.GetAdjustment(order));
     all.add(new OrderQuery.GetPaymentStage(order));
@@ -123,7 +123,7 @@ final class Looks {
   private static QuoteRequest basket() {
     return new QuoteRequest(
         Universe.RESTAURANTS.get(0),
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         List.of(new BasketLine(Universe.ITEMS.get(0), 1, List.of())),
         Universe.VOUCHERS.get(0),
@@ -131,10 +131,10 @@ final class Looks {
   }
 
   private static void addOfRestaurant(String restaurant, List<Query<?>> all) {
-    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, false, LIMIT, null));
-    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, true, LIMIT, null));
-    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, true, LIMIT, null, null, Universe.NOW));
-    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, true, LIMIT, null, true, Universe.NOW));
+    all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, false, LIMIT, null));
+    all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, true, LIMIT, null));
+    all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, true, LIMIT, null, null, Universe.NOW));
+    all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, true, LIMIT, null, true, Universe.NOW));
     all.add(
         new OrderQuery.ListSlots(
             restaurant, null, Universe.NOW, Universe.NOW + 7_200_000, LIMIT, Universe.NOW));
@@ -147,7 +147,7 @@ final class Looks {
     all.add(new AccountQuery.GetOwner(restaurant));
     all.add(new AccountQuery.ListStaff(restaurant));
     all.add(new RestaurantQuery.GetDrivers(restaurant));
-    all.add(new OfficeQuery.SeekOrders("", restaurant, 0, null));
+    all.add(new OfficeQuery.SearchOrders("", restaurant, 0, null));
     all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
     all.add(new ListReviews(restaurant, LIMIT, null));
     all.add(new ListVouchers(restaurant, null, LIMIT, null));
@@ -165,7 +165,7 @@ final class Looks {
     all.add(new MessageQuery.FindUnread(viewer, messages));
     all.add(new DeliveryQuery.ListClaimed(account, LIMIT, null));
     all.add(new DeliveryQuery.ListDelivered(account, LIMIT, null));
-    all.add(new AccountQuery.GetOwned(account));
+    all.add(new AccountQuery.GetOwnedRestaurants(account));
     for (String other : Universe.ACCOUNTS) {
       all.add(new MessageQuery.ListConversation(account, other, LIMIT, null));
     }

@@ -1,19 +1,19 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.mail.Addressee;
-import grapevine.ordering.mail.AdmitMail;
-import grapevine.ordering.mail.ConfirmAddress;
-import grapevine.ordering.mail.Hindrance;
+import grapevine.ordering.mail.HashedRecipient;
+import grapevine.ordering.mail.CheckMailRateLimit;
+import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.mail.UnsentReason;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailQuery;
-import grapevine.ordering.mail.NoteKeptBack;
-import grapevine.ordering.mail.RequestMail;
-import grapevine.ordering.mail.RequestReset;
-import grapevine.ordering.mail.StopMail;
+import grapevine.ordering.mail.RecordUnsentMail;
+import grapevine.ordering.mail.RequestConfirmationMail;
+import grapevine.ordering.mail.RequestPasswordReset;
+import grapevine.ordering.mail.SetMailOptOut;
 import java.util.List;
 import java.util.Map;
 
@@ -27,42 +27,42 @@ final class MailKinds {
 
   static void addTo(Map<Class<? extends Operation>, OperationKinds.Generator> all) {
     all.put(
-        AdmitMail.class,
-        (some, call) -> new AdmitMail("t", some.order(), "PLACED", to(), some.millis()));
+        CheckMailRateLimit.class,
+        (some, call) -> new CheckMailRateLimit("t", some.order(), "PLACED", to(), some.millis()));
     all.put(
-        NoteKeptBack.class,
+        RecordUnsentMail.class,
         (some, call) ->
-            new NoteKeptBack(GUEST, "h", some.pick(List.of(Hindrance.values())), some.millis()));
+            new RecordUnsentMail(GUEST, "h", some.pick(List.of(UnsentReason.values())), some.millis()));
     all.put(
-        RequestMail.class,
-        (some, call) -> new RequestMail(Hash128.of(call), to(), some.chance(0.5), some.millis()));
+        RequestConfirmationMail.class,
+        (some, call) -> new RequestConfirmationMail(Hash128.of(call), to(), some.chance(0.5), some.millis()));
     all.put(
-        RequestReset.class,
+        RequestPasswordReset.class,
         (some, call) ->
-            new RequestReset(
+            new RequestPasswordReset(
                 Hash128.of(call),
                 ACCOUNT,
                 HASHES.address(),
                 some.pick(Universe.LINKS),
                 some.millis()));
-    all.put(ConfirmAddress.class, (some, call) -> new ConfirmAddress(GUEST, HASHES, some.millis()));
-    all.put(StopMail.class, (some, call) -> new StopMail("m", some.chance(0.8)));
+    all.put(ConfirmEmailAddress.class, (some, call) -> new ConfirmEmailAddress(GUEST, HASHES, some.millis()));
+    all.put(SetMailOptOut.class, (some, call) -> new SetMailOptOut("m", some.chance(0.8)));
   }
 
   /** Without it, no reset is mailed. */
   static Operation confirmed() {
-    return new ConfirmAddress(ACCOUNT, HASHES, Universe.NOW);
+    return new ConfirmEmailAddress(ACCOUNT, HASHES, Universe.NOW);
   }
 
   static List<Query<?>> looks() {
     return List.of(
         new MailQuery.GetRecipient(GUEST),
         new MailQuery.GetRecipient(ACCOUNT),
-        new MailQuery.GetOrderNews(CanonicalHash.orderId(Hash128.of(PaymentKinds.PAID))),
+        new MailQuery.GetOrderStatusText(DerivedIds.orderId(Hash128.of(PaymentKinds.PAID))),
         new MailQuery.ListMails());
   }
 
-  private static Addressee to() {
-    return new Addressee(GUEST, HASHES, "n");
+  private static HashedRecipient to() {
+    return new HashedRecipient(GUEST, HASHES, "n");
   }
 }

@@ -10,10 +10,10 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.restaurants.SetFavourite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** R30: a restore does not bring back what was erased after the backup. */
 class OfflineErasuresTest {
   private static final String GUEST = "g-erased";
-  private static final ErasureList OF_ACCOUNT = listOf(Scope.ofAccount(ERASED));
+  private static final ErasureList OF_ACCOUNT = listOf(ErasureScope.ofAccount(ERASED));
   private static final int RECENT_MAX = 50;
 
   @TempDir private Path folder;
@@ -86,7 +86,7 @@ class OfflineErasuresTest {
   @Test
   void a_complete_erasure_is_not_repeated_so_later_orders_and_a_reused_name_stay()
       throws Exception {
-    ErasureList list = listOf(new Scope(ERASED, List.of(GUEST), null, null));
+    ErasureList list = listOf(new ErasureScope(ERASED, List.of(GUEST), null, null));
     Path backup;
     try (ErasingDatabase old = open()) {
       old.fill(1);
@@ -116,7 +116,7 @@ class OfflineErasuresTest {
     try (ErasingDatabase old = open()) {
       old.take(GUEST + 0, ErasingDatabase.order(GUEST, MARK, 0));
       asGuest = backUp(old);
-      old.force("rise", new RaiseLevel(FeatureLevel.SIXTH));
+      old.force("rise", new RaiseFeatureLevel(FeatureLevel.SIXTH));
       old.force(
           "sign-up",
           new CreateAccount(
@@ -144,14 +144,14 @@ class OfflineErasuresTest {
       old.take(GUEST + 9, ErasingDatabase.order(GUEST, KEPT_MARK, 9));
       backup = backUp(old);
     }
-    try (ErasingDatabase next = restore(backup, listOf(Scope.before(1_005)))) {
+    try (ErasingDatabase next = restore(backup, listOf(ErasureScope.before(1_005)))) {
       assertThat(restored.repeated()).isEqualTo(new ClusterRestore.RepeatedErasures(1, 1));
       assertThat(next.filesWith(MARK)).isEmpty();
       assertThat(next.filesWith(KEPT_MARK)).isNotEmpty();
     }
   }
 
-  private static ErasureList listOf(Scope scope) {
+  private static ErasureList listOf(ErasureScope scope) {
     return new ErasureList(List.of(new ErasureList.Entry("e1", 5_000, scope)));
   }
 

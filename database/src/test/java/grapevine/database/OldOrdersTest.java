@@ -3,22 +3,22 @@ package grapevine.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Erased;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.ErasedValues;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.EraseRows;
-import grapevine.ordering.erasure.RowFinder;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureRowFinder;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Retention on real tables. */
 class OldOrdersTest {
-  private static final Scope OLD = Scope.before(5_000);
+  private static final ErasureScope OLD = ErasureScope.before(5_000);
 
   @TempDir Path directory;
   @RegisterExtension private final OrderRows rows = new OrderRows(() -> directory);
@@ -43,19 +43,19 @@ class OldOrdersTest {
   @BeforeEach
   void beginErasing() {
     rows.reopenWritingEveryCommit();
-    rows.force("level", new RaiseLevel(FeatureLevel.SIXTH));
-    rows.force("ask", new AskErasure("e", OLD, 1));
+    rows.force("level", new RaiseFeatureLevel(FeatureLevel.SIXTH));
+    rows.force("ask", new RequestErasure("e", OLD, 1));
     rows.force("gather", new AdvanceErasure("e", 1, 1));
     rows.force("erase", new AdvanceErasure("e", 2, 1));
   }
 
   @Test
   void erased_orders_keep_their_rows_and_an_abandoned_one_gets_its_new_version() {
-    rows.place("open", Service.DELIVERY, 1_000);
+    rows.place("open", FulfilmentType.DELIVERY, 1_000);
     rows.command("open", OrderCommandKind.ACCEPT, 2_000, null);
-    rows.place("ended", Service.DELIVERY, 1_000);
+    rows.place("ended", FulfilmentType.DELIVERY, 1_000);
     rows.command("ended", OrderCommandKind.REJECT, 2_000, null);
-    rows.place("young", Service.DELIVERY, 5_000);
+    rows.place("young", FulfilmentType.DELIVERY, 5_000);
     List<Long> sequences = stored().stream().map(OperationRow::sequence).toList();
 
     erase();
@@ -65,10 +65,10 @@ class OldOrdersTest {
         .containsExactly(true, true, true, true, false);
     assertThat(stored()).extracting(OperationRow::sequence).isEqualTo(sequences);
     CallId open = stored().get(0).callId();
-    List<Listing> scanned = OrderProgress.of(open, stored()).orElseThrow().listings();
+    List<WorkListEntry> scanned = OrderProgress.of(open, stored()).orElseThrow().listings();
     assertThat(scanned).isNotEmpty();
-    for (Listing listing : scanned) {
-      List<Listing> listed =
+    for (WorkListEntry listing : scanned) {
+      List<WorkListEntry> listed =
           rows.reader().newest(state -> state.listed(ListRange.all(listing.list()), 9));
       assertThat(listed).contains(listing);
     }
@@ -76,7 +76,7 @@ class OldOrdersTest {
         rows.reader()
             .newest(
                 state ->
-                    state.ofSubject(Subjects.ofCustomer(Samples.CUSTOMER), OperationKind.ORDER));
+                    state.ofSubject(IndexKeys.ofCustomer(Samples.CUSTOMER), OperationKind.ORDER));
     assertThat(ofCustomer).hasSize(1);
   }
 
@@ -105,7 +105,7 @@ class OldOrdersTest {
                 new CallId(i, 0),
                 entry,
                 1,
-                Erased.REQUEST_HASH,
+                ErasedValues.REQUEST_HASH,
                 Payload.EMPTY,
                 new Dot(Samples.ME, i)));
       }
@@ -117,7 +117,7 @@ class OldOrdersTest {
   private void erase() {
     EraseRows step =
         rows.reader()
-            .newest(state -> new RowFinder().next(OLD, state, Long.MAX_VALUE).toStep("e", 3))
+            .newest(state -> new ErasureRowFinder().next(OLD, state, Long.MAX_VALUE).toStep("e", 3))
             .orElseThrow();
     rows.force("rows", step);
   }

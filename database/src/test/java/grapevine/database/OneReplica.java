@@ -2,11 +2,11 @@ package grapevine.database;
 
 import grapevine.common.Json;
 import grapevine.ordering.Query;
-import grapevine.ordering.answer.QueryAnswering;
+import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;
@@ -42,7 +42,7 @@ class OneReplica {
   private final OrderingState value;
 
   /** Null if every answer is computed from the rows. */
-  private final RestaurantMemory memory;
+  private final QueryCaches memory;
 
   /** A question, written once for all states. */
   record Look(String text, Payload query) {
@@ -60,7 +60,7 @@ class OneReplica {
   }
 
   /** Answers from memory what it can, as a process does. */
-  OneReplica(RestaurantMemory lasting) {
+  OneReplica(QueryCaches lasting) {
     this.value = new OrderingState(RowsOnDisk.NONE, 0, 0, lasting::executed);
     this.memory = lasting;
   }
@@ -92,9 +92,9 @@ class OneReplica {
   List<String> answers(List<Look> looks) {
     ReadView view = view();
     CommittedState state = new CommittedState(WrittenRows.NONE, view);
-    RestaurantMemory used = memory == null ? new RestaurantMemory() : memory;
-    QueryAnswering answering =
-        new QueryAnswering(Samples.ME, CatalogueQueries.builtIn(), used, ProviderMode.AUTO);
+    QueryCaches used = memory == null ? new QueryCaches() : memory;
+    QueryEngine answering =
+        new QueryEngine(Samples.ME, CatalogueQueries.builtIn(), used, OpenDataMode.AUTO);
     List<String> answers = new ArrayList<>();
     for (Look look : looks) {
       try {

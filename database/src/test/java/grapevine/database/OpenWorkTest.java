@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
@@ -16,13 +16,13 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.EndAction;
-import grapevine.ordering.outbox.TakeAction;
+import grapevine.ordering.outbox.LeaseAction;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
@@ -80,7 +80,7 @@ class OpenWorkTest {
     rows.commit();
     rows.reopen();
 
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
 
     assertThat(offers()).containsExactly(id("a"));
@@ -93,7 +93,7 @@ class OpenWorkTest {
     Samples.change(directory, "DELETE FROM open_work_mark");
     rows.reopen();
 
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
 
     assertThat(ids(new DeliveryQuery.ListClaimed("bob", 10, null))).containsExactly(id("a"));
@@ -154,7 +154,7 @@ class OpenWorkTest {
 
   @Test
   void an_event_of_a_damaged_order_is_executed_and_listed_after_the_repair() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     LogRecord intact = rows.reader().operation(Samples.callId("a")).orElseThrow();
     Samples.change(directory, "UPDATE operation SET row = row || x'00'");
@@ -173,33 +173,33 @@ class OpenWorkTest {
   @Test
   void an_action_stands_in_the_list_of_its_state_until_it_ends() {
     openBook("a");
-    assertThat(times(Subjects.ofWantedActions())).containsExactly(1_000L);
+    assertThat(times(IndexKeys.ofWantedActions())).containsExactly(1_000L);
 
-    rows.force("take", new TakeAction("pay-" + id("a"), 0, "rm1", 61_000));
+    rows.force("take", new LeaseAction("pay-" + id("a"), 0, "rm1", 61_000));
     rows.commit();
     rows.reopen();
-    assertThat(times(Subjects.ofWantedActions())).doesNotContain(1_000L);
-    assertThat(times(Subjects.ofTakenActions())).containsExactly(61_000L);
+    assertThat(times(IndexKeys.ofWantedActions())).doesNotContain(1_000L);
+    assertThat(times(IndexKeys.ofTakenActions())).containsExactly(61_000L);
 
     rows.force("end", new EndAction("pay-" + id("a"), 1, Attempt.done(null), 2_000));
     rows.commit();
-    assertThat(times(Subjects.ofWantedActions())).isEmpty();
-    assertThat(times(Subjects.ofTakenActions())).isEmpty();
+    assertThat(times(IndexKeys.ofWantedActions())).isEmpty();
+    assertThat(times(IndexKeys.ofTakenActions())).isEmpty();
   }
 
   @Test
   void the_lists_of_facts_are_made_again_too() {
     openBook("a");
     openBook("b");
-    rows.force("take", new TakeAction("pay-" + id("b"), 0, "rm1", 61_000));
+    rows.force("take", new LeaseAction("pay-" + id("b"), 0, "rm1", 61_000));
     rows.commit();
     Samples.change(directory, "DELETE FROM open_work");
     Samples.change(directory, "DELETE FROM open_work_mark");
 
     rows.reopen();
 
-    assertThat(times(Subjects.ofWantedActions())).containsExactly(1_000L);
-    assertThat(times(Subjects.ofTakenActions())).containsExactly(61_000L);
+    assertThat(times(IndexKeys.ofWantedActions())).containsExactly(1_000L);
+    assertThat(times(IndexKeys.ofTakenActions())).containsExactly(61_000L);
   }
 
   @Test
@@ -213,7 +213,7 @@ class OpenWorkTest {
             + OperationTable.column(action.high()));
     Samples.change(directory, "DELETE FROM open_work_mark");
     rows.reopen();
-    assertThat(times(Subjects.ofWantedActions())).isEmpty();
+    assertThat(times(IndexKeys.ofWantedActions())).isEmpty();
 
     try (RowScrubber scrub = rows.database().newScrub()) {
       DamagedOperation damaged = scrub.next(10).operations().get(0);
@@ -221,12 +221,12 @@ class OpenWorkTest {
     }
     rows.commit();
 
-    assertThat(times(Subjects.ofWantedActions())).containsExactly(1_000L);
+    assertThat(times(IndexKeys.ofWantedActions())).containsExactly(1_000L);
   }
 
   private void openBook(String key) {
     Checkout checkout = new Checkout(id(key), "", 900, "Soup", "https://shop.invalid/", 9_000, 0);
-    rows.force("follow", new FollowOrder(OrderRows.RESTAURANT, checkout, null, 0, null, 1_000));
+    rows.force("follow", new SyncPaymentWithOrder(OrderRows.RESTAURANT, checkout, null, 0, null, 1_000));
     rows.commit();
   }
 
@@ -234,7 +234,7 @@ class OpenWorkTest {
   private List<Long> times(long list) {
     ListRange range = new ListRange(list, ListCursor.endOf(0), 3_600_000, false);
     return rows.reader().newest(state -> state.listed(range, 10)).stream()
-        .map(Listing::atMillis)
+        .map(WorkListEntry::atMillis)
         .toList();
   }
 
@@ -246,7 +246,7 @@ class OpenWorkTest {
   }
 
   private void accepted(String key) {
-    rows.place(key, Service.DELIVERY, 1_000);
+    rows.place(key, FulfilmentType.DELIVERY, 1_000);
     rows.command(key, OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
   }
@@ -257,7 +257,7 @@ class OpenWorkTest {
   }
 
   private List<String> board() {
-    return ids(new OrderQuery.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, 10, null));
+    return ids(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OPERATOR, true, 10, null));
   }
 
   private List<String> offers() {

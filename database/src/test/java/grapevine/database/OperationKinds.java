@@ -4,18 +4,18 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.cluster.ChangeSettings;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -23,25 +23,25 @@ import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
-import grapevine.ordering.office.NoteExport;
-import grapevine.ordering.office.Recorded;
+import grapevine.ordering.messages.ThreadNames;
+import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.AuditedOperation;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Privacy;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.OrderPrivacy;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.orders.ReservePlaces;
-import grapevine.ordering.orders.Reserved;
-import grapevine.ordering.orders.SetQuarterLimit;
-import grapevine.ordering.orders.ShortenOrder;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.orders.ReserveSlots;
+import grapevine.ordering.orders.ReservationLevel;
+import grapevine.ordering.orders.SetSlotCapacity;
+import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
@@ -73,11 +73,11 @@ final class OperationKinds {
     all.put(PlaceOrder.class, OperationKinds::placeOrder);
     all.put(OrderCommand.class, (some, call) -> command(some));
     all.put(
-        ShortenOrder.class,
+        RemoveOrderItems.class,
         (some, call) ->
-            new ShortenOrder(
+            new RemoveOrderItems(
                 some.order(),
-                List.of(new ShortenOrder.Left(some.below(2), some.below(3))),
+                List.of(new RemoveOrderItems.RemainingQuantity(some.below(2), some.below(3))),
                 some.chance(0.5) ? some.text() : null,
                 some.millis(),
                 some.chance(0.3) ? true : null));
@@ -87,21 +87,21 @@ final class OperationKinds {
             new AdjustReservation(
                 some.order(),
                 1 + some.below(2),
-                some.pick(Arrays.asList(Reserved.values())),
+                some.pick(Arrays.asList(ReservationLevel.values())),
                 new TreeMap<>(),
                 some.chance(0.5),
                 some.millis()));
     all.put(
-        ReservePlaces.class,
+        ReserveSlots.class,
         (some, call) ->
-            new ReservePlaces(
+            new ReserveSlots(
                 some.pick(Universe.RESTAURANTS),
-                List.of(new ReservePlaces.Place(some.order(), Quarter.of(some.millis())))));
-    all.put(Recorded.class, OperationKinds::recorded);
+                List.of(new ReserveSlots.OrderSlot(some.order(), QuarterHour.of(some.millis())))));
+    all.put(AuditedOperation.class, OperationKinds::recorded);
     all.put(
-        NoteExport.class,
+        RecordDataExport.class,
         (some, call) ->
-            new NoteExport(call.toString(), account(some), some.millis(), account(some), null));
+            new RecordDataExport(call.toString(), account(some), some.millis(), account(some), null));
     all.put(RegisterName.class, (some, call) -> registerName(some));
     all.put(ClaimDelivery.class, (some, call) -> new ClaimDelivery(some.order(), account(some)));
     all.put(
@@ -127,33 +127,33 @@ final class OperationKinds {
                 some.chance(0.8) ? some.text() : null,
                 some.millis()));
     all.put(
-        SetQuarterLimit.class,
+        SetSlotCapacity.class,
         (some, call) ->
-            new SetQuarterLimit(
+            new SetSlotCapacity(
                 some.pick(Universe.RESTAURANTS), some.chance(0.3) ? null : some.below(3)));
     all.put(
-        RaiseLevel.class,
+        RaiseFeatureLevel.class,
         (some, call) ->
             some.chance(0.5)
-                ? RaiseLevel.ofNewCluster(FeatureLevel.KNOWN, true)
-                : new RaiseLevel(FeatureLevel.KNOWN));
+                ? RaiseFeatureLevel.ofNewCluster(FeatureLevel.KNOWN, true)
+                : new RaiseFeatureLevel(FeatureLevel.KNOWN));
     all.put(
         RetireProcess.class,
         (some, call) ->
             new RetireProcess(ProcessIdentity.Role.FRONT_END, "fe" + some.below(3), some.millis()));
     all.put(
-        HandOver.class,
+        AssignDriver.class,
         (some, call) ->
-            new HandOver(
+            new AssignDriver(
                 some.order(),
                 some.chance(0.3) ? null : account(some),
                 Actor.RESTAURANT,
                 some.millis()));
     all.put(DeleteAccount.class, (some, call) -> new DeleteAccount(account(some), some.millis()));
     all.put(
-        GiveRestaurant.class,
+        SetRestaurantOwner.class,
         (some, call) ->
-            new GiveRestaurant(
+            new SetRestaurantOwner(
                 some.pick(Universe.RESTAURANTS), some.chance(0.2) ? null : account(some)));
     all.put(
         EndSession.class,
@@ -209,7 +209,7 @@ final class OperationKinds {
         some.millis(),
         some.pick(Universe.RESTAURANTS),
         "The Bun",
-        some.chance(0.7) ? Service.DELIVERY : Service.COLLECTION,
+        some.chance(0.7) ? FulfilmentType.DELIVERY : FulfilmentType.COLLECTION,
         null,
         List.of(new QuotedLine(item, item, quantity, price, quantity * price, List.of())),
         quantity * price,
@@ -227,10 +227,10 @@ final class OperationKinds {
         some.chance(0.5) ? "ZE1" : null,
         some.chance(0.5)
             ? null
-            : new Privacy(
+            : new OrderPrivacy(
                 some.chance(0.5),
                 some.chance(0.5) ? some.text() : null,
-                some.pick(List.of(Drivers.values()))),
+                some.pick(List.of(DriverPolicy.values()))),
         some.chance(0.2) ? true : null,
         PaymentKinds.billing(some),
         some.chance(0.5) ? true : null);
@@ -240,19 +240,19 @@ final class OperationKinds {
     Class<? extends Operation> kind =
         some.pick(
             List.of(
-                ApproveCourier.class, ChangeSettings.class, RefundOrder.class, ShortenOrder.class));
-    return new Recorded(call.toString(), account(some), some.millis(), make(kind, some, call));
+                ApproveCourier.class, ChangeSettings.class, RefundOrder.class, RemoveOrderItems.class));
+    return new AuditedOperation(call.toString(), account(some), some.millis(), make(kind, some, call));
   }
 
-  private static Timing timing(Universe some) {
+  private static OrderTiming timing(Universe some) {
     Long wanted = some.chance(0.5) ? some.millis() : null;
     return some.chance(0.5)
         ? null
-        : new Timing(20, 10, wanted, wanted == null ? null : some.millis());
+        : new OrderTiming(20, 10, wanted, wanted == null ? null : some.millis());
   }
 
   private static Operation command(Universe some) {
-    OrderMove move = some.pick(Arrays.asList(OrderMove.values()));
+    OrderTransition move = some.pick(Arrays.asList(OrderTransition.values()));
     boolean isDelay = some.chance(0.2);
     OrderCommandKind kind = isDelay ? OrderCommandKind.DELAY : move.command();
     boolean saysWhen = isDelay || kind == OrderCommandKind.ACCEPT;
@@ -287,13 +287,13 @@ final class OperationKinds {
     String inbox =
         switch (some.below(4)) {
           case 0 -> null;
-          case 1 -> Threads.TO_COURIERS;
-          case 2 -> Threads.toCustomersOf(some.pick(Universe.RESTAURANTS));
-          default -> Threads.inboxOf(to);
+          case 1 -> ThreadNames.TO_COURIERS;
+          case 2 -> ThreadNames.toCustomersOf(some.pick(Universe.RESTAURANTS));
+          default -> ThreadNames.inboxOf(to);
         };
     return new PostMessage(
         kind,
-        some.chance(0.5) ? Threads.ofOrder(order) : Threads.between(from, to),
+        some.chance(0.5) ? ThreadNames.ofOrder(order) : ThreadNames.between(from, to),
         inbox,
         some.chance(0.5) ? order : null,
         some.author(),
@@ -309,6 +309,6 @@ final class OperationKinds {
         ids.add(Universe.messageId(call));
       }
     }
-    return new MarkRead(Threads.inboxOf(account(some)), ids, some.millis());
+    return new MarkRead(ThreadNames.inboxOf(account(some)), ids, some.millis());
   }
 }

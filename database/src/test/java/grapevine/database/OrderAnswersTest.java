@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Actor;
@@ -30,7 +30,7 @@ class OrderAnswersTest {
 
   @Test
   void an_order_is_seen_by_its_customer_its_restaurant_and_its_courier() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     assertThat(parts("a", Viewer.guest(CUSTOMER))).containsExactly(Actor.CUSTOMER);
     assertThat(isUnknown("a", OWNER)).isTrue();
@@ -55,7 +55,7 @@ class OrderAnswersTest {
 
   @Test
   void a_delivery_shows_its_courier_wherever_it_is_shown() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     assertThat(found("a", Viewer.guest(CUSTOMER)).order().courier()).isNull();
     rows.claim("a", "a-bob");
@@ -69,7 +69,7 @@ class OrderAnswersTest {
 
   @Test
   void an_order_is_ready_at_the_time_that_was_said_last_whatever_came_last() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.DELAY, 4_000, 70_000L);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, 50_000L);
     rows.command("a", OrderCommandKind.DELAY, 3_000, 60_000L);
@@ -85,7 +85,7 @@ class OrderAnswersTest {
 
   @Test
   void of_two_equally_old_times_to_be_ready_the_call_id_decides() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.DELAY, 4_000, 70_000L);
     String smaller = "a-DELAY-4000";
     rows.command("a", OrderCommandKind.ACCEPT, 4_000, 50_000L);

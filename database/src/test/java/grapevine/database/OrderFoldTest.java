@@ -3,9 +3,9 @@ package grapevine.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
@@ -13,7 +13,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class OrderFoldTest {
 
   @Test
   void one_step_gives_what_all_events_give() {
-    rows.force("level", new RaiseLevel(FeatureLevel.SIXTH));
-    rows.make("a", Samples.order("a", Service.DELIVERY, 0, 900, new Timing(20, 10, null)));
+    rows.force("level", new RaiseFeatureLevel(FeatureLevel.SIXTH));
+    rows.make("a", Samples.order("a", FulfilmentType.DELIVERY, 0, 900, new OrderTiming(20, 10, null)));
     rows.commit();
 
     step(command(Actor.RESTAURANT, OrderCommandKind.DELAY, 1, 45 * MINUTE_MILLIS));
@@ -42,8 +42,8 @@ class OrderFoldTest {
     step(command(Actor.COURIER, OrderCommandKind.PICK_UP, 50, null));
     step(command(Actor.COURIER, OrderCommandKind.DELIVER, 60, null));
     step(
-        new ShortenOrder(
-            ORDER, List.of(new ShortenOrder.Left(0, 0)), "cold", 70 * MINUTE_MILLIS, true));
+        new RemoveOrderItems(
+            ORDER, List.of(new RemoveOrderItems.RemainingQuantity(0, 0)), "cold", 70 * MINUTE_MILLIS, true));
     step(command(Actor.OPERATOR, OrderCommandKind.CANCEL, 80, null));
 
     assertThat(read().order().collectedPence()).isEqualTo(900);

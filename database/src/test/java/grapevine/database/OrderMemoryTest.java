@@ -4,11 +4,11 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderQuery;
@@ -39,7 +39,7 @@ class OrderMemoryTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       List<LogRecord> records = new GeneratedRecords(new SplittableRandom(seed)).some(RECORDS);
       OneReplica reading = new OneReplica();
-      OneReplica remembering = new OneReplica(new RestaurantMemory());
+      OneReplica remembering = new OneReplica(new QueryCaches());
       for (LogRecord record : records) {
         reading.execute(record);
         remembering.execute(record);
@@ -52,11 +52,11 @@ class OrderMemoryTest {
 
   @Test
   void an_unchanged_order_is_answered_from_memory() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     ask(Viewer.guest(CUSTOMER));
     Payload first = ask(Viewer.guest(CUSTOMER));
-    rows.place("b", Service.DELIVERY, 1_000);
+    rows.place("b", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     assertThat(ask(Viewer.guest(CUSTOMER))).isSameAs(first);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, 50_000L);
@@ -68,7 +68,7 @@ class OrderMemoryTest {
   @Test
   void only_an_answer_that_still_holds_is_recalled() {
     Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(Samples.orderId("a"), CUSTOMER)));
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     assertThat(rows.reader().recall(query)).as("never read").isEmpty();
 
@@ -85,7 +85,7 @@ class OrderMemoryTest {
   @Test
   void a_live_order_is_read_without_the_tables() {
     rows.reopenWritingEveryCommit();
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, 50_000L);
     rows.claim("a", "a-cora");
@@ -99,7 +99,7 @@ class OrderMemoryTest {
 
   @Test
   void a_reader_sees_no_uncommitted_change_of_a_live_order() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     assertThat(live("a")).isEmpty();
     rows.commit();
     OrderProgress placed = fromRows("a");
@@ -116,7 +116,7 @@ class OrderMemoryTest {
   @Test
   void after_a_restart_an_order_is_live_again_from_its_next_event() {
     rows.reopenWritingEveryCommit();
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
     OrderProgress accepted = order("a");
@@ -131,9 +131,9 @@ class OrderMemoryTest {
 
   @Test
   void finished_orders_leave_the_memory_and_open_ones_stay() {
-    rows.place("open", Service.DELIVERY, 1_000);
+    rows.place("open", FulfilmentType.DELIVERY, 1_000);
     for (int i = 0; i < 600; i++) {
-      rows.place("k" + i, Service.DELIVERY, 1_000);
+      rows.place("k" + i, FulfilmentType.DELIVERY, 1_000);
       rows.command("k" + i, OrderCommandKind.REJECT, 2_000, null);
     }
     rows.commit();
@@ -147,7 +147,7 @@ class OrderMemoryTest {
   @Test
   void in_a_flood_an_order_is_live_from_its_first_event() {
     for (int i = 0; i <= 8_000; i++) {
-      rows.place("k" + i, Service.DELIVERY, 1_000);
+      rows.place("k" + i, FulfilmentType.DELIVERY, 1_000);
     }
     rows.commit();
     assertThat(live("k8000")).isEmpty();
@@ -160,7 +160,7 @@ class OrderMemoryTest {
   @Test
   void an_event_that_a_damaged_index_has_hidden_shows_after_its_repair() throws Exception {
     rows.reopenWritingEveryCommit();
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
     Samples.change(directory, "UPDATE operation SET subject = subject + 1 WHERE id = 2");
@@ -192,7 +192,7 @@ class OrderMemoryTest {
   }
 
   private static CallId callId(String key) {
-    return CanonicalHash.callIdOf(Samples.orderId(key)).orElseThrow();
+    return DerivedIds.callIdOf(Samples.orderId(key)).orElseThrow();
   }
 
   private Payload ask(Viewer viewer) {

@@ -6,7 +6,7 @@ import static grapevine.database.Samples.record;
 
 import grapevine.common.Json;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -42,7 +42,7 @@ final class OrderRows extends DatabaseFixture {
     database().observeChanges(listener);
   }
 
-  void place(String key, Service service, long atMillis) {
+  void place(String key, FulfilmentType service, long atMillis) {
     make(key, Samples.order(key, service, atMillis));
   }
 

@@ -5,11 +5,11 @@ import static grapevine.database.Samples.callHash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.KitchenEdit;
-import grapevine.ordering.restaurants.KitchenEdit.MenuDish;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -45,9 +45,9 @@ class OwnRestaurantsTest {
   @Test
   void a_hidden_restaurant_is_in_no_list_until_it_is_shown_again() {
     String mario = open("Mario's");
-    make(new KitchenEdit.SetListed(mario, false, 1));
+    make(new RestaurantEdit.SetListed(mario, false, 1));
     assertThat(found("mario")).isEmpty();
-    make(new KitchenEdit.SetListed(mario, true, 1));
+    make(new RestaurantEdit.SetListed(mario, true, 1));
     assertThat(found("mario")).containsExactly("Mario's");
   }
 
@@ -74,9 +74,9 @@ class OwnRestaurantsTest {
   }
 
   private String open(String name) {
-    String id = CanonicalHash.restaurantId(callHash("op-" + (n + 1)));
+    String id = DerivedIds.restaurantId(callHash("op-" + (n + 1)));
     make(
-        new KitchenEdit.SetProfile(
+        new RestaurantEdit.SetProfile(
             id,
             new RestaurantProfile(
                 name,
@@ -100,10 +100,10 @@ class OwnRestaurantsTest {
   private void saveMenu(String restaurant, String dish) {
     DishDetails details =
         new DishDetails("Sweets", dish, 500, List.of(), List.of(), true, null, null, null);
-    make(new KitchenEdit.SetMenu(restaurant, List.of(new MenuDish("d1", details)), 1));
+    make(new RestaurantEdit.SetMenu(restaurant, List.of(new MenuDish("d1", details)), 1));
   }
 
-  private void make(KitchenEdit edit) {
+  private void make(RestaurantEdit edit) {
     n++;
     LogRecord record = Samples.record(ME, n, "op-" + n, n, Payload.of(Json.bytes(edit)));
     data.database().append(record);

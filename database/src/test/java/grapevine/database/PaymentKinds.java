@@ -1,11 +1,11 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Causes;
+import grapevine.ordering.OutboxTriggers;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.PayAtDoor;
@@ -14,26 +14,26 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Batch;
-import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.outbox.EndAction;
-import grapevine.ordering.outbox.TakeAction;
-import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.outbox.LeaseAction;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.CompareNow;
-import grapevine.ordering.payments.Comparison;
-import grapevine.ordering.payments.FollowOrder;
-import grapevine.ordering.payments.MarkRepaid;
-import grapevine.ordering.payments.MoneyCase;
-import grapevine.ordering.payments.NoteCase;
-import grapevine.ordering.payments.NoteComparison;
-import grapevine.ordering.payments.NoteStatement;
+import grapevine.ordering.payments.StartReconciliation;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
+import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.RecordPaymentIssue;
+import grapevine.ordering.payments.RecordReconciliation;
+import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.TickOff;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ResolvePaymentIssue;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,36 +50,36 @@ final class PaymentKinds {
   private static final List<PaymentMethod> AT_DOOR =
       List.of(PaymentMethod.CASH, PaymentMethod.CARD_AT_DOOR);
   private static final long PENCE = 900;
-  private static final MoneyCase SECOND =
-      new MoneyCase(MoneyCase.Kind.SECOND_PAYMENT, "pi_2", PENCE, "HELD");
+  private static final PaymentIssue SECOND =
+      new PaymentIssue(PaymentIssue.Kind.SECOND_PAYMENT, "pi_2", PENCE, "HELD");
 
   private PaymentKinds() {}
 
   static void addTo(Map<Class<? extends Operation>, OperationKinds.Generator> all) {
     all.put(Batch.class, (some, call) -> new Batch(List.of(follow(some), take(some), end(some))));
-    all.put(TakeAction.class, (some, call) -> take(some));
+    all.put(LeaseAction.class, (some, call) -> take(some));
     all.put(EndAction.class, (some, call) -> end(some));
-    all.put(FollowOrder.class, (some, call) -> follow(some));
-    all.put(NoteStatement.class, (some, call) -> note(some));
-    all.put(AskProvider.class, (some, call) -> new AskProvider(order(some), some.millis()));
-    all.put(MarkRepaid.class, (some, call) -> new MarkRepaid(order(some), some.pick(REFUNDS)));
+    all.put(SyncPaymentWithOrder.class, (some, call) -> follow(some));
+    all.put(RecordProviderStatus.class, (some, call) -> note(some));
+    all.put(RefreshPayment.class, (some, call) -> new RefreshPayment(order(some), some.millis()));
+    all.put(MarkRefundRepaid.class, (some, call) -> new MarkRefundRepaid(order(some), some.pick(REFUNDS)));
     all.put(
-        NoteCase.class,
-        (some, call) -> new NoteCase(order(some), SECOND, some.chance(0.3), some.millis()));
+        RecordPaymentIssue.class,
+        (some, call) -> new RecordPaymentIssue(order(some), SECOND, some.chance(0.3), some.millis()));
     all.put(
-        TickOff.class,
+        ResolvePaymentIssue.class,
         (some, call) ->
-            new TickOff(order(some), SECOND.id(), some.chance(0.5) ? RESTAURANT : null));
+            new ResolvePaymentIssue(order(some), SECOND.id(), some.chance(0.5) ? RESTAURANT : null));
     all.put(
-        CompareNow.class,
-        (some, call) -> new CompareNow(some.chance(0.8) ? "" : "acct_1", some.millis()));
+        StartReconciliation.class,
+        (some, call) -> new StartReconciliation(some.chance(0.8) ? "" : "acct_1", some.millis()));
     all.put(
-        NoteComparison.class,
+        RecordReconciliation.class,
         (some, call) ->
-            new NoteComparison(
-                new Comparison(
+            new RecordReconciliation(
+                new Reconciliation(
                     some.chance(0.8) ? "" : "acct_1",
-                    new Comparison.Report(some.millis(), 0, some.below(3), 0, 0, List.of(), 0),
+                    new Reconciliation.Report(some.millis(), 0, some.below(3), 0, 0, List.of(), 0),
                     null)));
     all.put(
         PayAtDoor.class,
@@ -114,7 +114,7 @@ final class PaymentKinds {
         Universe.NOW,
         RESTAURANT,
         "The Bun",
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         List.of(new QuotedLine("i0", "Soup", 1, PENCE, PENCE, List.of())),
         PENCE,
@@ -139,12 +139,12 @@ final class PaymentKinds {
   /** The money was taken, a refund has failed, and the action is taken or done. */
   static Operation paidBook(Universe some) {
     List<Operation> steps = new ArrayList<>();
-    steps.add(new FollowOrder(RESTAURANT, checkout(PAID_ORDER), null, 0, null, Universe.NOW));
-    steps.add(new TakeAction(actionOf(PAID_ORDER), 0, "rm1", Universe.NOW));
-    Statement said = statement(Statement.Stage.TAKEN, REFUNDS.get(0), Refund.State.FAILED);
-    steps.add(new NoteStatement(PAID_ORDER, said, List.of(), false, Universe.NOW));
+    steps.add(new SyncPaymentWithOrder(RESTAURANT, checkout(PAID_ORDER), null, 0, null, Universe.NOW));
+    steps.add(new LeaseAction(actionOf(PAID_ORDER), 0, "rm1", Universe.NOW));
+    ProviderStatus said = statement(ProviderStatus.Stage.TAKEN, REFUNDS.get(0), Refund.State.FAILED);
+    steps.add(new RecordProviderStatus(PAID_ORDER, said, List.of(), false, Universe.NOW));
     if (some.chance(0.5)) {
-      steps.add(new NoteCase(PAID_ORDER, SECOND, false, Universe.NOW));
+      steps.add(new RecordPaymentIssue(PAID_ORDER, SECOND, false, Universe.NOW));
     }
     if (some.chance(0.5)) {
       steps.add(new EndAction(actionOf(PAID_ORDER), 1, Attempt.done(null), Universe.NOW));
@@ -154,12 +154,12 @@ final class PaymentKinds {
 
   /** No query shows the lists that the outbox works through. */
   static String outboxLists(CommittedState state) throws CommittedState.Outdated {
-    List<Listing> all = new ArrayList<>();
-    for (Cause cause : Causes.ALL) {
+    List<WorkListEntry> all = new ArrayList<>();
+    for (OutboxTrigger cause : OutboxTriggers.ALL) {
       all.addAll(state.listed(ListRange.all(cause.list()), Query.MAX_LIMIT));
     }
-    all.addAll(state.listed(ListRange.all(Subjects.ofWantedActions()), Query.MAX_LIMIT));
-    all.addAll(state.listed(ListRange.all(Subjects.ofTakenActions()), Query.MAX_LIMIT));
+    all.addAll(state.listed(ListRange.all(IndexKeys.ofWantedActions()), Query.MAX_LIMIT));
+    all.addAll(state.listed(ListRange.all(IndexKeys.ofTakenActions()), Query.MAX_LIMIT));
     return "outbox -> " + all;
   }
 
@@ -181,7 +181,7 @@ final class PaymentKinds {
   }
 
   private static Operation take(Universe some) {
-    return new TakeAction(
+    return new LeaseAction(
         actionOf(order(some)), some.below(2), "rm" + some.below(2), some.millis());
   }
 
@@ -194,23 +194,23 @@ final class PaymentKinds {
   private static Operation follow(Universe some) {
     Long before = some.chance(0.5) ? null : Long.valueOf(0);
     Long due = some.chance(0.5) ? null : Long.valueOf(PENCE * some.below(2));
-    return new FollowOrder(
+    return new SyncPaymentWithOrder(
         RESTAURANT, checkout(order(some)), before, some.below(3), due, some.millis());
   }
 
-  private static NoteStatement note(Universe some) {
-    Statement said =
+  private static RecordProviderStatus note(Universe some) {
+    ProviderStatus said =
         statement(
-            some.pick(List.of(Statement.Stage.values())),
+            some.pick(List.of(ProviderStatus.Stage.values())),
             some.pick(REFUNDS),
             some.pick(List.of(Refund.State.DONE, Refund.State.FAILED)));
-    return new NoteStatement(order(some), said, List.of(), some.chance(0.2), some.millis());
+    return new RecordProviderStatus(order(some), said, List.of(), some.chance(0.2), some.millis());
   }
 
-  private static Statement statement(Statement.Stage stage, String refund, Refund.State state) {
-    boolean isTaken = stage == Statement.Stage.TAKEN;
-    List<Statement.Refunded> refunds =
-        isTaken ? List.of(new Statement.Refunded(refund, 100, state, Universe.NOW)) : List.of();
-    return new Statement("cs_1", stage, null, "pi_1", isTaken ? PENCE : 0, refunds, null);
+  private static ProviderStatus statement(ProviderStatus.Stage stage, String refund, Refund.State state) {
+    boolean isTaken = stage == ProviderStatus.Stage.TAKEN;
+    List<ProviderStatus.Refunded> refunds =
+        isTaken ? List.of(new ProviderStatus.Refunded(refund, 100, state, Universe.NOW)) : List.of();
+    return new ProviderStatus("cs_1", stage, null, "pi_1", isTaken ? PENCE : 0, refunds, null);
   }
 }

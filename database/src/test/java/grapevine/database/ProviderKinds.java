@@ -3,10 +3,10 @@ package grapevine.database;
 import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.Tile;
 import java.util.List;
 import java.util.Map;
@@ -27,34 +27,34 @@ final class ProviderKinds {
 
   static void addTo(Map<Class<? extends Operation>, Generator> all) {
     all.put(
-        ProviderFact.AreaWanted.class,
-        (some, call) -> new ProviderFact.AreaWanted(TILE, some.millis()));
+        OpenDataUpdate.AreaRequested.class,
+        (some, call) -> new OpenDataUpdate.AreaRequested(TILE, some.millis()));
     all.put(
-        ProviderFact.PostcodeWanted.class,
-        (some, call) -> new ProviderFact.PostcodeWanted(POSTCODE, some.millis()));
+        OpenDataUpdate.PostcodeRequested.class,
+        (some, call) -> new OpenDataUpdate.PostcodeRequested(POSTCODE, some.millis()));
     all.put(
-        ProviderFact.RatingsWanted.class,
-        (some, call) -> new ProviderFact.RatingsWanted(TILE, some.millis()));
+        OpenDataUpdate.RatingsRequested.class,
+        (some, call) -> new OpenDataUpdate.RatingsRequested(TILE, some.millis()));
     all.put(
-        ProviderFact.RatingsLoaded.class,
-        (some, call) -> new ProviderFact.RatingsLoaded(TILE, some.millis()));
+        OpenDataUpdate.RatingsLoaded.class,
+        (some, call) -> new OpenDataUpdate.RatingsLoaded(TILE, some.millis()));
     all.put(
-        ProviderFact.AreaLoaded.class,
+        OpenDataUpdate.AreaLoaded.class,
         (some, call) ->
-            new ProviderFact.AreaLoaded(
+            new OpenDataUpdate.AreaLoaded(
                 TILE,
                 List.of("osm"),
                 some.chance(0.5) ? REALS : List.of(some.pick(REALS)),
                 some.millis()));
-    all.put(ProviderFact.RestaurantFound.class, (some, call) -> restaurant(some));
-    all.put(ProviderFact.PostcodeResolved.class, (some, call) -> postcode(some));
+    all.put(OpenDataUpdate.RestaurantFound.class, (some, call) -> restaurant(some));
+    all.put(OpenDataUpdate.PostcodeResolved.class, (some, call) -> postcode(some));
     all.put(
-        ProviderFact.ProviderSilenced.class,
-        (some, call) -> new ProviderFact.ProviderSilenced("osm", some.millis()));
+        OpenDataUpdate.ProviderRateLimited.class,
+        (some, call) -> new OpenDataUpdate.ProviderRateLimited("osm", some.millis()));
   }
 
   private static Operation restaurant(Universe some) {
-    return new ProviderFact.RestaurantFound(
+    return new OpenDataUpdate.RestaurantFound(
             some.pick(REALS),
             some.text(),
             LATITUDE,
@@ -65,12 +65,12 @@ final class ProviderKinds {
             null,
             null,
             some.millis())
-        .serving(some.chance(0.3) ? some.pick(List.of(Service.values())) : null);
+        .serving(some.chance(0.3) ? some.pick(List.of(FulfilmentType.values())) : null);
   }
 
   private static Operation postcode(Universe some) {
     Double latitude = some.chance(0.3) ? null : Double.valueOf(LATITUDE + some.below(2) * 0.001);
-    return new ProviderFact.PostcodeResolved(
+    return new OpenDataUpdate.PostcodeResolved(
         POSTCODE,
         latitude != null || some.chance(0.5),
         latitude,

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
@@ -163,7 +163,7 @@ class PurgeTest {
     Path killed = Files.createDirectory(directory.resolve("killed"));
     try (ErasingDatabase mine = open()) {
       mine.fill(100);
-      mine.force("rise again", new RaiseLevel(level));
+      mine.force("rise again", new RaiseFeatureLevel(level));
       mine.erase();
       for (File file : data().toFile().listFiles(File::isFile)) {
         Path copy = Files.copy(file.toPath(), killed.resolve(file.getName()));

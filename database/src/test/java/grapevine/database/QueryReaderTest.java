@@ -11,8 +11,8 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.Actor;
@@ -134,22 +134,22 @@ class QueryReaderTest {
     QuoteRequest request =
         new QuoteRequest(
             restaurant,
-            Service.COLLECTION,
+            FulfilmentType.COLLECTION,
             null,
             List.of(new BasketLine("x", 1, List.of())),
             null,
             0);
     var query = new OrderQuery.PrepareOrder(Samples.orderId("a"), CUSTOMER, request, 0, false);
-    OrderQuery.Prepared before = data.found(query);
+    OrderQuery.PreparedOrder before = data.found(query);
     assertThat(before.existing()).isNull();
     assertThat(before.quote().orderable()).isFalse();
     assertThat(before.restaurantName()).isNotEmpty();
     place("a", 1, 1_000);
     data.database().commit();
-    OrderQuery.Prepared after = data.found(query);
+    OrderQuery.PreparedOrder after = data.found(query);
     assertThat(after.existing().id()).isEqualTo(Samples.orderId("a"));
     assertThat(after.existingRequestHash()).isEqualTo(new Hash128(1, 900));
-    QuoteRequest unknown = new QuoteRequest("none", Service.COLLECTION, null, List.of(), null, 0);
+    QuoteRequest unknown = new QuoteRequest("none", FulfilmentType.COLLECTION, null, List.of(), null, 0);
     String absent = Samples.orderId("b");
     assertThat(data.answer(new OrderQuery.PrepareOrder(absent, CUSTOMER, unknown, 0, false)))
         .isInstanceOf(Answer.NotFound.class);
@@ -159,16 +159,16 @@ class QueryReaderTest {
   void the_order_of_a_basket_that_can_be_ordered_is_looked_up_only_in_a_thorough_search() {
     BasketLine line = new BasketLine("poppadoms-and-pickles", 1, List.of());
     QuoteRequest request =
-        new QuoteRequest("dh1-3le-indian", Service.COLLECTION, null, List.of(line), null, 0);
+        new QuoteRequest("dh1-3le-indian", FulfilmentType.COLLECTION, null, List.of(line), null, 0);
     long evening = Rfc3339.toMillis("2026-11-21T19:00:00Z");
     place("a", 1, 1_000);
     data.database().commit();
     String order = Samples.orderId("a");
-    OrderQuery.Prepared quick =
+    OrderQuery.PreparedOrder quick =
         data.found(new OrderQuery.PrepareOrder(order, CUSTOMER, request, evening, false));
     assertThat(quick.quote().orderable()).isTrue();
     assertThat(quick.existing()).isNull();
-    OrderQuery.Prepared thorough =
+    OrderQuery.PreparedOrder thorough =
         data.found(new OrderQuery.PrepareOrder(order, CUSTOMER, request, evening, true));
     assertThat(thorough.existing().id()).isEqualTo(order);
   }
@@ -243,7 +243,7 @@ class QueryReaderTest {
     data.reopenWritingEveryCommit();
     place("a", 1, 1_000);
     data.database().commit();
-    Samples.change(directory, "UPDATE operation SET subject = " + Subjects.of("g-bob"));
+    Samples.change(directory, "UPDATE operation SET subject = " + IndexKeys.of("g-bob"));
     assertThatThrownBy(() -> data.answer(new OrderQuery.ListOrders("g-bob", 7, null)))
         .isInstanceOf(DamagedRecordException.class);
   }

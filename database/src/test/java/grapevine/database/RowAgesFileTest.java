@@ -3,7 +3,7 @@ package grapevine.database;
 import static grapevine.database.Samples.ME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.erasure.RowFinder.Ages;
+import grapevine.ordering.erasure.ErasureRowFinder.BlockAges;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RowAgesFileTest {
-  private static final Ages AGES = new Ages(5_000, new TreeMap<>(Map.of(0L, 7L, 4L, -9L)));
+  private static final BlockAges AGES = new BlockAges(5_000, new TreeMap<>(Map.of(0L, 7L, 4L, -9L)));
 
   @TempDir Path directory;
   private RowAgesFile file;
@@ -32,7 +32,7 @@ class RowAgesFileTest {
     MemberId later = new MemberId(ME.name(), ME.incarnation() + 1);
 
     assertThat(file.read()).isEqualTo(AGES);
-    assertThat(new RowAgesFile(directory, later).read()).isEqualTo(Ages.NONE);
+    assertThat(new RowAgesFile(directory, later).read()).isEqualTo(BlockAges.NONE);
   }
 
   @Test
@@ -43,10 +43,10 @@ class RowAgesFileTest {
       byte[] changed = whole.clone();
       changed[at] ^= 1;
       Files.write(path, changed);
-      assertThat(file.read()).isEqualTo(Ages.NONE);
+      assertThat(file.read()).isEqualTo(BlockAges.NONE);
 
       Files.write(path, Arrays.copyOf(whole, at));
-      assertThat(file.read()).isEqualTo(Ages.NONE);
+      assertThat(file.read()).isEqualTo(BlockAges.NONE);
     }
   }
 
@@ -56,6 +56,6 @@ class RowAgesFileTest {
 
     SnapshotInstall.finish(directory);
 
-    assertThat(file.read()).isEqualTo(Ages.NONE);
+    assertThat(file.read()).isEqualTo(BlockAges.NONE);
   }
 }

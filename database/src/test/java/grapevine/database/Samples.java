@@ -3,12 +3,12 @@ package grapevine.database;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -67,7 +67,7 @@ final class Samples {
   }
 
   static Hash128 callHash(String key) {
-    return CanonicalHash.callId(CUSTOMER, key);
+    return DerivedIds.callId(CUSTOMER, key);
   }
 
   static CallId callId(String key) {
@@ -75,19 +75,19 @@ final class Samples {
   }
 
   static String orderId(String key) {
-    return CanonicalHash.orderId(callHash(key));
+    return DerivedIds.orderId(callHash(key));
   }
 
   static Payload place(String key, long placedAtMillis, long totalPence) {
-    return Payload.of(Json.bytes(order(key, Service.COLLECTION, placedAtMillis, totalPence, null)));
+    return Payload.of(Json.bytes(order(key, FulfilmentType.COLLECTION, placedAtMillis, totalPence, null)));
   }
 
-  static PlaceOrder order(String key, Service service, long placedAtMillis) {
+  static PlaceOrder order(String key, FulfilmentType service, long placedAtMillis) {
     return order(key, service, placedAtMillis, 900, null);
   }
 
   static PlaceOrder order(
-      String key, Service service, long placedAtMillis, long totalPence, Timing timing) {
+      String key, FulfilmentType service, long placedAtMillis, long totalPence, OrderTiming timing) {
     return new PlaceOrder(
         orderId(key),
         CUSTOMER,

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -92,14 +92,14 @@ class SchemaTest {
   void a_file_at_an_unreleased_level_opens_and_rises(int level) {
     storeTwoOrders(Schema.CURRENT);
     try (ReplicaDatabase database = open(Schema.CURRENT)) {
-      Samples.execute(database, forced(1, "rise", 1, new RaiseLevel(level)));
+      Samples.execute(database, forced(1, "rise", 1, new RaiseFeatureLevel(level)));
       database.commit();
     }
     assertThat(number("PRAGMA user_version")).isEqualTo(RELEASED + 1);
 
     try (ReplicaDatabase database = open(Schema.CURRENT)) {
       assertThat(database.level()).isEqualTo(level);
-      Samples.execute(database, forced(2, "again", 2, new RaiseLevel(FeatureLevel.KNOWN)));
+      Samples.execute(database, forced(2, "again", 2, new RaiseFeatureLevel(FeatureLevel.KNOWN)));
       database.commit();
       assertThat(database.level()).isEqualTo(FeatureLevel.KNOWN);
     }
@@ -111,7 +111,7 @@ class SchemaTest {
   void a_level_that_this_program_does_not_know_is_refused_before_anything_is_written() {
     storeTwoOrders(Schema.CURRENT);
     try (ReplicaDatabase database = open(Schema.CURRENT)) {
-      var rise = forced(1, "rise", 1, new RaiseLevel(FeatureLevel.KNOWN + 1));
+      var rise = forced(1, "rise", 1, new RaiseFeatureLevel(FeatureLevel.KNOWN + 1));
       database.value().decide(rise);
       assertThatThrownBy(database::commit)
           .isInstanceOf(DatabaseRefusedException.class)
@@ -160,7 +160,7 @@ class SchemaTest {
   /** The cluster agrees on level 2. */
   private void raise(Schema schema) {
     try (ReplicaDatabase database = open(schema)) {
-      Samples.execute(database, forced(1, "rise", 1, new RaiseLevel(2)));
+      Samples.execute(database, forced(1, "rise", 1, new RaiseFeatureLevel(2)));
       assertThat(database.level()).isEqualTo(FeatureLevel.FIRST);
       database.commit();
       assertThat(database.level()).isEqualTo(2);

@@ -8,7 +8,7 @@ import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -166,7 +166,7 @@ class TableWriterTest {
 
   private static List<String> listed(UnansweredOrders unanswered) {
     return unanswered.due(ListCursor.endOf(0), 1_000, 1_000).stream()
-        .map(Listing::orderId)
+        .map(WorkListEntry::orderId)
         .toList();
   }
 

@@ -3,7 +3,7 @@ package grapevine.database;
 import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.OTHER;
 
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -37,7 +37,7 @@ final class TailedDatabase implements AutoCloseable {
     database.writeTablesOn(writes::add);
     orders = database.recover().replica().value().get(ME);
     if (database.level() < LogTail.LEVEL) {
-      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseLevel(LogTail.LEVEL)));
+      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseFeatureLevel(LogTail.LEVEL)));
       database.save(members, Timestamps.ZERO);
       database.commit();
     }

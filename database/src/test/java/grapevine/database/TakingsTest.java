@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -37,12 +37,12 @@ class TakingsTest {
   @Test
   void only_completed_orders_of_the_day_count() {
     rows.giveRestaurant("a-owner");
-    sell("early", Service.COLLECTION, MORNING - 1);
-    sell("first", Service.COLLECTION, MORNING);
-    sell("last", Service.DELIVERY, DAY.endMillis() - 1);
-    sell("next", Service.DELIVERY, DAY.endMillis());
-    rows.place("open", Service.DELIVERY, MORNING + 1);
-    rows.place("gone", Service.DELIVERY, MORNING + 2);
+    sell("early", FulfilmentType.COLLECTION, MORNING - 1);
+    sell("first", FulfilmentType.COLLECTION, MORNING);
+    sell("last", FulfilmentType.DELIVERY, DAY.endMillis() - 1);
+    sell("next", FulfilmentType.DELIVERY, DAY.endMillis());
+    rows.place("open", FulfilmentType.DELIVERY, MORNING + 1);
+    rows.place("gone", FulfilmentType.DELIVERY, MORNING + 2);
     rows.command("gone", OrderCommandKind.REJECT, MORNING + 3, null);
     rows.commit();
     Takings day = takings(DAY, 1);
@@ -52,8 +52,8 @@ class TakingsTest {
     assertThat(day.lost()).isEqualTo(1);
     assertThat(day.services())
         .containsExactly(
-            new Takings.OfService(Service.DELIVERY, 1, 900),
-            new Takings.OfService(Service.COLLECTION, 1, 900));
+            new Takings.FulfilmentTotal(FulfilmentType.DELIVERY, 1, 900),
+            new Takings.FulfilmentTotal(FulfilmentType.COLLECTION, 1, 900));
     assertThat(day.dishes()).containsExactly(new Takings.Dish(null, "Margherita", null, 2, 1_800));
     assertThat(takings(DAY.plus(-1), 3).orders()).isEqualTo(4);
   }
@@ -70,10 +70,10 @@ class TakingsTest {
   @Test
   void a_late_order_changes_a_past_day_that_was_added_up_before() {
     rows.giveRestaurant("a-owner");
-    sell("one", Service.DELIVERY, MORNING);
+    sell("one", FulfilmentType.DELIVERY, MORNING);
     rows.commit();
     assertThat(takings(DAY, 1).orders()).isEqualTo(1);
-    sell("late", Service.DELIVERY, MORNING + 1);
+    sell("late", FulfilmentType.DELIVERY, MORNING + 1);
     rows.commit();
     assertThat(takings(DAY, 1).orders()).isEqualTo(2);
   }
@@ -84,7 +84,7 @@ class TakingsTest {
     BusinessDay first = DAY.plus(-YEAR);
     long step = TimeUnit.DAYS.toMillis(YEAR) / ORDERS;
     for (int i = 0; i < ORDERS; i++) {
-      sell("y" + i, Service.DELIVERY, first.startMillis() + i * step);
+      sell("y" + i, FulfilmentType.DELIVERY, first.startMillis() + i * step);
       if (i % COMMIT == 0) {
         rows.commit();
       }
@@ -101,9 +101,9 @@ class TakingsTest {
   @Test
   void an_unfinished_order_counts_once_it_is_completed() {
     rows.giveRestaurant("a-owner");
-    rows.place("forgotten", Service.COLLECTION, MORNING);
+    rows.place("forgotten", FulfilmentType.COLLECTION, MORNING);
     rows.command("forgotten", OrderCommandKind.READY, MORNING, null);
-    sell("other", Service.COLLECTION, MORNING);
+    sell("other", FulfilmentType.COLLECTION, MORNING);
     rows.commit();
     assertThat(takings(DAY, 1).open()).isEqualTo(1);
     assertThat(takings(DAY, 1).orders()).isEqualTo(1);
@@ -117,7 +117,7 @@ class TakingsTest {
   @Test
   void a_lost_order_counts_once_a_merge_completes_it() {
     rows.giveRestaurant("a-owner");
-    rows.place("lost", Service.COLLECTION, MORNING);
+    rows.place("lost", FulfilmentType.COLLECTION, MORNING);
     rows.command("lost", OrderCommandKind.REJECT, MORNING, null);
     rows.commit();
     assertThat(takings(DAY, 1).lost()).isEqualTo(1);
@@ -129,12 +129,12 @@ class TakingsTest {
   @Test
   void past_days_are_added_up_before_anybody_asks_for_them() {
     rows.giveRestaurant("a-owner");
-    sell("old", Service.DELIVERY, MORNING);
+    sell("old", FulfilmentType.DELIVERY, MORNING);
     rows.commit();
     assertThat(readAhead()).as("nobody has looked yet").isZero();
-    rows.found(new OrderQuery.ListInbox(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
+    rows.found(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
     assertThat(readAhead()).isEqualTo(YEAR);
-    rows.found(new OrderQuery.ListInbox(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
+    rows.found(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
     assertThat(readAhead()).as("on the same day").isZero();
     assertThat(takings(DAY, 1).orders()).isEqualTo(1);
   }
@@ -161,12 +161,12 @@ class TakingsTest {
     return bytes;
   }
 
-  private void sell(String key, Service service, long atMillis) {
+  private void sell(String key, FulfilmentType service, long atMillis) {
     rows.place(key, service, atMillis);
     rows.command(key, OrderCommandKind.ACCEPT, atMillis, null);
     rows.command(key, OrderCommandKind.READY, atMillis, null);
     OrderCommandKind last =
-        service == Service.DELIVERY ? OrderCommandKind.DELIVER : OrderCommandKind.COLLECT;
+        service == FulfilmentType.DELIVERY ? OrderCommandKind.DELIVER : OrderCommandKind.COLLECT;
     rows.command(key, last, atMillis, null);
   }
 

@@ -12,7 +12,7 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -26,7 +26,7 @@ import grapevine.ordering.messages.NoticePage;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -170,7 +170,7 @@ class TalkAnswersTest {
     assertThat(unread(ANN_ASKS, List.of(ids.get(0), "m-none", "x"))).containsExactly(ids.get(0));
     assertThat(unread(new Viewer("g-eve", "a-eve", Role.CUSTOMER), ids)).isEmpty();
 
-    make("r1", new MarkRead(Threads.inboxOf("a-ann"), ids.subList(0, 1), 9));
+    make("r1", new MarkRead(ThreadNames.inboxOf("a-ann"), ids.subList(0, 1), 9));
     assertThat(inbox(ANN_ASKS, true, 5).items()).extracting(Message::text).containsExactly("two");
     assertThat(inbox(ANN_ASKS, false, 5).items())
         .extracting(Message::read)
@@ -188,7 +188,7 @@ class TalkAnswersTest {
   void a_message_that_arrives_later_with_a_lower_stamp_is_still_unread() {
     make("k5", 5, direct(BOB, "a-bob", "a-ann", "read"));
     List<String> ids = inbox(ANN_ASKS, true, 5).items().stream().map(Message::id).toList();
-    make("r1", 6, new MarkRead(Threads.inboxOf("a-ann"), ids, 9));
+    make("r1", 6, new MarkRead(ThreadNames.inboxOf("a-ann"), ids, 9));
     make("k2", 2, direct(BOB, "a-bob", "a-ann", "late"));
     assertThat(inbox(ANN_ASKS, true, 5).items()).extracting(Message::text).containsExactly("late");
   }
@@ -199,7 +199,7 @@ class TalkAnswersTest {
       make("k" + n, direct(BOB, "a-bob", "a-ann", "t" + n));
       if (n % 2 == 0) {
         List<Message> newest = inbox(ANN_ASKS, true, 1).items();
-        make("r" + n, new MarkRead(Threads.inboxOf("a-ann"), List.of(newest.get(0).id()), 9));
+        make("r" + n, new MarkRead(ThreadNames.inboxOf("a-ann"), List.of(newest.get(0).id()), 9));
       }
     }
     List<String> texts = new ArrayList<>();
@@ -215,9 +215,9 @@ class TalkAnswersTest {
   @Test
   void broadcasts_reach_a_restaurants_customers_and_all_couriers_and_nobody_else() {
     place("a"); // at r1
-    make("b1", broadcast(Threads.toCustomersOf("r1"), "two for one"));
-    make("b2", broadcast(Threads.toCustomersOf("r2"), "elsewhere"));
-    make("b3", broadcast(Threads.TO_COURIERS, "mind the ice"));
+    make("b1", broadcast(ThreadNames.toCustomersOf("r1"), "two for one"));
+    make("b2", broadcast(ThreadNames.toCustomersOf("r2"), "elsewhere"));
+    make("b3", broadcast(ThreadNames.TO_COURIERS, "mind the ice"));
     assertThat(inbox(ANN_ASKS, true, 5).items())
         .extracting(Message::text)
         .containsExactly("two for one");
@@ -274,14 +274,14 @@ class TalkAnswersTest {
   private static Operation onOrder(Author by, String text, long atMillis) {
     String order = orderId("a");
     return new PostMessage(
-        ThreadKind.ORDER, Threads.ofOrder(order), null, order, by, Role.CUSTOMER, text, atMillis);
+        ThreadKind.ORDER, ThreadNames.ofOrder(order), null, order, by, Role.CUSTOMER, text, atMillis);
   }
 
   private static Operation direct(Author by, String from, String to, String text) {
     return new PostMessage(
         ThreadKind.DIRECT,
-        Threads.between(from, to),
-        Threads.inboxOf(to),
+        ThreadNames.between(from, to),
+        ThreadNames.inboxOf(to),
         null,
         by,
         Role.CUSTOMER,
@@ -302,7 +302,7 @@ class TalkAnswersTest {
   }
 
   private void place(String key) {
-    Operation order = Samples.order(key, Service.DELIVERY, 1_000);
+    Operation order = Samples.order(key, FulfilmentType.DELIVERY, 1_000);
     data.commit(record(ME, 200, key, 1, bytes(order)));
   }
 
@@ -323,8 +323,8 @@ class TalkAnswersTest {
     data.database().commit();
   }
 
-  private MessageQuery.FoundOrderPart part(Viewer viewer) {
-    return data.found(new MessageQuery.GetOrderPart(orderId("a"), viewer));
+  private MessageQuery.FoundOrderRoles part(Viewer viewer) {
+    return data.found(new MessageQuery.GetOrderRoles(orderId("a"), viewer));
   }
 
   private NoticePage notices(int limit, String cursor) {

@@ -1,7 +1,7 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.catalogue.CatalogueQueries;
@@ -41,7 +41,7 @@ final class Universe {
   }
 
   static String orderId(CallId call) {
-    return CanonicalHash.orderId(hash(call));
+    return DerivedIds.orderId(hash(call));
   }
 
   private static Optional<String> catalogueDish() {
@@ -53,7 +53,7 @@ final class Universe {
   }
 
   static String dishId(CallId call) {
-    return CanonicalHash.dishId(hash(call));
+    return DerivedIds.dishId(hash(call));
   }
 
   static String messageId(CallId call) {

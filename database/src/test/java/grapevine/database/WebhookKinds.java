@@ -4,11 +4,11 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.webhooks.AddWebhook;
-import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.ResendDelivery;
-import grapevine.ordering.webhooks.SetAddressExceptions;
-import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
+import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.TestWebhook;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
@@ -33,9 +33,9 @@ final class WebhookKinds {
         AddWebhook.class,
         (some, call) -> add(call, some.chance(0.5) ? null : some.pick(Universe.RESTAURANTS)));
     all.put(
-        SwitchWebhook.class,
+        SetWebhookState.class,
         (some, call) ->
-            new SwitchWebhook(
+            new SetWebhookState(
                 FIRST_ID,
                 some.pick(List.of(Webhook.State.ON, Webhook.State.OFF, Webhook.State.REMOVED))));
     all.put(
@@ -45,16 +45,16 @@ final class WebhookKinds {
         ResendDelivery.class,
         (some, call) -> new ResendDelivery(FIRST_ID, tested().task().id(), some.millis()));
     all.put(
-        Announce.class,
+        QueueWebhookEvents.class,
         (some, call) ->
-            new Announce(
+            new QueueWebhookEvents(
                 some.order(),
                 some.pick(Universe.RESTAURANTS),
                 List.of(WebhookEvent.of(some.pick(TYPES), "", some.millis())),
                 some.millis()));
     all.put(
-        SetAddressExceptions.class,
-        (some, call) -> new SetAddressExceptions(List.of("till.lan:" + (1 + some.below(2)))));
+        SetAddressAllowlist.class,
+        (some, call) -> new SetAddressAllowlist(List.of("till.lan:" + (1 + some.below(2)))));
   }
 
   /** A webhook for all restaurants. With {@link #tested}, the others have something to change. */
@@ -72,7 +72,7 @@ final class WebhookKinds {
         new WebhookQuery.ListWebhooks(Universe.RESTAURANTS.get(0)),
         new WebhookQuery.GetWebhook(FIRST_ID),
         new WebhookQuery.ListWebhookDeliveries(FIRST_ID),
-        new WebhookQuery.GetAddressExceptions());
+        new WebhookQuery.GetAddressAllowlist());
   }
 
   private static Operation add(CallId call, String restaurantId) {

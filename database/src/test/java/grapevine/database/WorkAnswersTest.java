@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
@@ -18,7 +18,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.WorkLists;
+import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationKind;
@@ -42,9 +42,9 @@ class WorkAnswersTest {
   @Test
   void a_restaurant_sees_its_orders_newest_first_and_those_that_are_over_when_asked() {
     rows.giveRestaurant("a-owner");
-    rows.place("old", Service.COLLECTION, 1_000);
-    rows.place("rejected", Service.DELIVERY, 2_000);
-    rows.place("new", Service.DELIVERY, 3_000);
+    rows.place("old", FulfilmentType.COLLECTION, 1_000);
+    rows.place("rejected", FulfilmentType.DELIVERY, 2_000);
+    rows.place("new", FulfilmentType.DELIVERY, 3_000);
     rows.command("rejected", OrderCommandKind.REJECT, 2_500, null);
     rows.claim("new", "a-bob");
     rows.commit();
@@ -59,7 +59,7 @@ class WorkAnswersTest {
 
   @Test
   void only_its_owner_and_operators_see_a_restaurants_orders() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.commit();
     assertThat(isRefused(OWNER)).as("before it was given").isTrue();
     rows.giveRestaurant("a-owner");
@@ -77,7 +77,7 @@ class WorkAnswersTest {
     int all = 430;
     List<String> open = new ArrayList<>();
     for (int n = 1; n <= all; n++) {
-      rows.place("k" + n, Service.DELIVERY, 1_000 + n / 5);
+      rows.place("k" + n, FulfilmentType.DELIVERY, 1_000 + n / 5);
       if (n % 60 == 1) {
         open.add(id("k" + n));
       } else {
@@ -99,7 +99,7 @@ class WorkAnswersTest {
   @Test
   void orders_for_later_are_listed_apart_until_they_are_due() {
     long hour = 3_600_000;
-    rows.place("now", Service.DELIVERY, hour);
+    rows.place("now", FulfilmentType.DELIVERY, hour);
     placeForLater("soon", 10 * hour);
     placeForLater("next", 20 * hour);
     placeForLater("last", 30 * hour);
@@ -137,18 +137,18 @@ class WorkAnswersTest {
   }
 
   private void placeForLater(String key, long dueAtMillis) {
-    Timing timing = new Timing(20, 10, dueAtMillis + 2_400_000, dueAtMillis);
-    rows.make(key, Samples.order(key, Service.DELIVERY, 1_000, 900, timing));
+    OrderTiming timing = new OrderTiming(20, 10, dueAtMillis + 2_400_000, dueAtMillis);
+    rows.make(key, Samples.order(key, FulfilmentType.DELIVERY, 1_000, 900, timing));
   }
 
   private OrderPage open(long atMillis) {
     return page(
-        new OrderQuery.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, 10, null, null, atMillis));
+        new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OPERATOR, true, 10, null, null, atMillis));
   }
 
   private OrderPage later(long atMillis, int limit, String cursor) {
     return page(
-        new OrderQuery.ListInbox(
+        new OrderQuery.ListKitchenOrders(
             OrderRows.RESTAURANT, OPERATOR, true, limit, cursor, true, atMillis));
   }
 
@@ -159,9 +159,9 @@ class WorkAnswersTest {
   @Test
   void couriers_are_offered_what_is_cooked_and_nobody_has() {
     for (String key : List.of("placed", "accepted", "ready", "claimed", "gone")) {
-      rows.place(key, Service.DELIVERY, 1_000);
+      rows.place(key, FulfilmentType.DELIVERY, 1_000);
     }
-    rows.place("collected", Service.COLLECTION, 1_000);
+    rows.place("collected", FulfilmentType.COLLECTION, 1_000);
     long at = 2_000;
     for (String key : List.of("accepted", "ready", "claimed", "gone", "collected")) {
       rows.command(key, OrderCommandKind.ACCEPT, at++, null);
@@ -187,7 +187,7 @@ class WorkAnswersTest {
 
   @Test
   void an_offer_does_not_tell_where_exactly_it_goes() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
     Order offer = offers(null, 10, null, 5_000).items().get(0);
@@ -198,7 +198,7 @@ class WorkAnswersTest {
 
   @Test
   void what_was_accepted_twice_is_offered_once() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.command("a", OrderCommandKind.ACCEPT, 2_001, null);
     rows.commit();
@@ -207,10 +207,10 @@ class WorkAnswersTest {
 
   @Test
   void what_was_accepted_more_than_a_day_ago_is_offered_no_more() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
-    long day = WorkLists.OFFERED_MILLIS;
+    long day = OpenOrderLists.OFFERED_MILLIS;
     assertThat(offers(null, 10, null, 2_000 + day).items()).hasSize(1);
     assertThat(offers(null, 10, null, 2_001 + day).items()).isEmpty();
     assertThat(offers(OrderRows.RESTAURANT, 10, null, 1_001 + day).items()).isEmpty();
@@ -219,7 +219,7 @@ class WorkAnswersTest {
   @Test
   void a_courier_sees_what_he_has_and_has_not_finished() {
     for (String key : List.of("mine", "done", "released", "bobs")) {
-      rows.place(key, Service.DELIVERY, 1_000);
+      rows.place(key, FulfilmentType.DELIVERY, 1_000);
     }
     rows.claim("mine", "a-eve");
     rows.claim("done", "a-eve");
@@ -243,13 +243,13 @@ class WorkAnswersTest {
   /** Or a peer could not mend it. */
   @Test
   void a_claim_is_filed_alike_by_whom_it_is_decided_and_by_whom_it_is_told() {
-    rows.place("a", Service.DELIVERY, 1_000);
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
     rows.claim("a", "a-bob");
     rows.commit();
     LogRecord told =
         rows.reader().operation(Fact.callId(OrderFacts.claimKey(id("a")))).orElseThrow();
     assertThat(IndexEntry.of(told))
-        .isEqualTo(new IndexEntry(OperationKind.FACT, null, Subjects.ofCourier("a-bob"), 1));
+        .isEqualTo(new IndexEntry(OperationKind.FACT, null, IndexKeys.ofCourier("a-bob"), 1));
     rows.release("a", "a-bob");
     rows.commit();
     told = rows.reader().operation(Fact.callId(OrderFacts.claimKey(id("a")))).orElseThrow();
@@ -263,13 +263,13 @@ class WorkAnswersTest {
   }
 
   private boolean isRefused(Viewer viewer) {
-    Query<?> query = new OrderQuery.ListInbox(OrderRows.RESTAURANT, viewer, true, 5, null);
+    Query<?> query = new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, viewer, true, 5, null);
     return rows.answer(query) instanceof Answer.Invalid refused
         && refused.code().equals("NOT_ALLOWED");
   }
 
   private OrderPage inbox(Viewer viewer, boolean openOnly, int limit, String cursor) {
-    return page(new OrderQuery.ListInbox(OrderRows.RESTAURANT, viewer, openOnly, limit, cursor));
+    return page(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, viewer, openOnly, limit, cursor));
   }
 
   private OrderPage offers(String restaurantId, int limit, String cursor, long atMillis) {

@@ -53,7 +53,7 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.metrics.FrontEndMetrics;
 import grapevine.frontend.watch.LiveStreams;
 import grapevine.ordering.accounts.SessionSigner;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import java.util.function.LongSupplier;
@@ -66,7 +66,7 @@ final class PublicApi {
   static LiveStreams streams(FrontEndLoop loop, ClusterKey key, Scheduler scheduler) {
     return new LiveStreams(
         loop,
-        (order, durability) -> Json.bytes(ShownOrder.of(order, durability)),
+        (order, durability) -> Json.bytes(OrderResponse.of(order, durability)),
         new CausalTokens(new TokenSigner(key), loop.clock()::millis)::sign,
         scheduler);
   }

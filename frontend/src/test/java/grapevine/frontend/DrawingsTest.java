@@ -3,7 +3,7 @@ package grapevine.frontend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.Drawings;
+import grapevine.ordering.catalogue.DemoIllustrations;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import java.io.IOException;
@@ -21,9 +21,9 @@ class DrawingsTest {
     Set<String> used = new TreeSet<>();
     for (String id : demo.restaurantIds()) {
       Restaurant restaurant = demo.restaurant(id).orElseThrow();
-      used.add(Drawings.ofCuisine(restaurant.cuisine()).orElseThrow());
+      used.add(DemoIllustrations.ofCuisine(restaurant.cuisine()).orElseThrow());
       for (Menu.Category category : restaurant.menu().categories()) {
-        category.items().forEach(dish -> Drawings.ofDish(dish.name()).ifPresent(used::add));
+        category.items().forEach(dish -> DemoIllustrations.ofDish(dish.name()).ifPresent(used::add));
       }
     }
 
@@ -35,7 +35,7 @@ class DrawingsTest {
 
   @Test
   void only_whole_words_choose_a_drawing() {
-    assertThat(Drawings.ofDish("Steak and ale pie")).contains("/assets/drawings/pie.svg");
-    assertThat(Drawings.ofDish("Pickled egg")).isEmpty();
+    assertThat(DemoIllustrations.ofDish("Steak and ale pie")).contains("/assets/drawings/pie.svg");
+    assertThat(DemoIllustrations.ofDish("Pickled egg")).isEmpty();
   }
 }

@@ -16,20 +16,20 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
-import grapevine.ordering.erasure.AskErasure;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.PaymentMethod;
@@ -124,10 +124,10 @@ final class Scene {
           case COURIER, OTHER_COURIER -> List.of(new ApproveCourier(id, true));
           case WITHDRAWN_COURIER ->
               List.of(new ApproveCourier(id, true), new ApproveCourier(id, false));
-          case MANAGER -> List.of(new SetJob(at, id, Job.MANAGER));
-          case COOK -> List.of(new SetJob(at, id, Job.COOK));
-          case DRIVER -> List.of(new SetJob(at, id, Job.DRIVER));
-          case REMOVED_COOK -> List.of(new SetJob(at, id, Job.COOK), new SetJob(at, id, null));
+          case MANAGER -> List.of(new SetStaffRole(at, id, StaffRole.MANAGER));
+          case COOK -> List.of(new SetStaffRole(at, id, StaffRole.COOK));
+          case DRIVER -> List.of(new SetStaffRole(at, id, StaffRole.DRIVER));
+          case REMOVED_COOK -> List.of(new SetStaffRole(at, id, StaffRole.COOK), new SetStaffRole(at, id, null));
           default -> List.of();
         };
     decisions.forEach(frontEnd.cluster()::force);
@@ -151,8 +151,8 @@ final class Scene {
     if (path.startsWith("/v1/links/")) {
       names.put("secret", "secret" + number);
       long expiry = frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS;
-      Link link = new Link(Link.Purpose.OWNER, null, null, null, null, null, expiry);
-      frontEnd.cluster().force(new IssueLink(Link.idOf("secret" + number), link));
+      OneTimeLink link = new OneTimeLink(OneTimeLink.Purpose.OWNER, null, null, null, null, null, expiry);
+      frontEnd.cluster().force(new IssueLink(OneTimeLink.idOf("secret" + number), link));
     }
     if (path.startsWith("/v1/mail-links/") && !names.containsKey("secret")) {
       names.put("secret", mailedSecret(path));
@@ -162,7 +162,7 @@ final class Scene {
     }
     if (path.contains("{erasureId}")) {
       names.put("erasureId", "e-" + number);
-      frontEnd.cluster().force(new AskErasure("e-" + number, Scope.ofGuest(guestId), 1));
+      frontEnd.cluster().force(new RequestErasure("e-" + number, ErasureScope.ofGuest(guestId), 1));
     }
     if (path.contains("{hash}")) {
       names.put("hash", frontEnd.cluster().photos().put(Pictures.blob()).join());
@@ -257,7 +257,7 @@ final class Scene {
     Optional<OrderCommandKind> command =
         OrderCommandKind.ofWord(path.substring(path.lastIndexOf('/') + 1));
     Set<OrderStatus> possible = EnumSet.allOf(OrderStatus.class);
-    for (OrderMove move : OrderMove.values()) {
+    for (OrderTransition move : OrderTransition.values()) {
       if (command.filter(move.command()::equals).isPresent()) {
         possible.retainAll(move.from());
       }

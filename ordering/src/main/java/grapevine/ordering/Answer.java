@@ -2,7 +2,7 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.PermittedSubtypes;
-import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.OpenDataUpdate;
 import java.util.List;
 
 /**
@@ -26,7 +26,7 @@ public interface Answer {
    * @param answer any other answer
    * @param wants the requests to providers, which the front end sends as updates
    */
-  record Awaiting(Answer answer, List<ProviderFact.Want> wants) implements Answer {
+  record Awaiting(Answer answer, List<OpenDataUpdate.DataRequest> wants) implements Answer {
     public Awaiting {
       wants = List.copyOf(wants);
     }

@@ -2,7 +2,7 @@ package grapevine.ordering;
 
 import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.time.DateTimeException;
 import java.util.List;
 
@@ -114,9 +114,9 @@ public final class Bounds {
     return optional(field, text, maxChars);
   }
 
-  /** Counts characters as people do; see {@link TypedText#length}. */
+  /** Counts characters as people do; see {@link TextCleaner#length}. */
   public static String optional(String field, String text, int maxChars) {
-    if (text != null && text.length() > maxChars && TypedText.length(text) > maxChars) {
+    if (text != null && text.length() > maxChars && TextCleaner.length(text) > maxChars) {
       throw refusal(field, "has more than " + maxChars + " characters");
     }
     return text;

@@ -15,7 +15,7 @@ public final class ForcedFacts {
   /**
    * How a call id was decided.
    *
-   * @param audience as in {@link ForcedRules.Ruling}; null is not written
+   * @param audience as in {@link ForcedRules.Outcome}; null is not written
    * @param placedAtMillis of a refused order, so that retention finds it; null is not written
    */
   public record DecisionFact(

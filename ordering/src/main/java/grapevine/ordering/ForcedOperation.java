@@ -18,7 +18,7 @@ public interface ForcedOperation extends Operation {
     return null;
   }
 
-  /** The rows that go through {@link grapevine.ordering.state.Blanks} if it is done (R28). */
+  /** The rows that go through {@link grapevine.ordering.state.Redaction} if it is done (R28). */
   default List<CallId> erases() {
     return List.of();
   }

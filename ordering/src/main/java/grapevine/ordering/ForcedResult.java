@@ -1,14 +1,15 @@
 package grapevine.ordering;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import java.util.List;
 
 /** How a forced operation was decided. It is kept, so that retries get the same result. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "result")
 public sealed interface ForcedResult {
   ForcedResult DONE = new Done();
-  ForcedResult OVERTAKEN = new Overtaken();
+  ForcedResult SUPERSEDED = new Superseded();
 
   record Done() implements ForcedResult {}
 
@@ -20,8 +21,9 @@ public sealed interface ForcedResult {
   /** Fewer portions of this dish are left than were ordered. The order was not placed. */
   record SoldOut(String itemId, int left) implements ForcedResult {}
 
-  /** The restaurant takes no more orders for this {@link Quarter}. The order was not placed. */
-  record QuarterFull(long quarter) implements ForcedResult {}
+  /** The restaurant takes no more orders for this {@link QuarterHour}. The order was not placed. */
+  @JsonTypeName("quarter-full")
+  record SlotFull(long quarter) implements ForcedResult {}
 
   record VoucherUsedUp(String code) implements ForcedResult {}
 
@@ -47,13 +49,15 @@ public sealed interface ForcedResult {
   record PasswordChanged() implements ForcedResult {}
 
   /** What the update was about has changed meanwhile. It has no effect. */
-  record Overtaken() implements ForcedResult {}
+  @JsonTypeName("overtaken")
+  record Superseded() implements ForcedResult {}
 
   /**
    * @param places of the steps of a batch that had no effect, from 0
    */
-  record StepsLost(List<Integer> places) implements ForcedResult {
-    public StepsLost {
+  @JsonTypeName("steps-lost")
+  record StepsRejected(List<Integer> places) implements ForcedResult {
+    public StepsRejected {
       places = List.copyOf(places);
     }
   }

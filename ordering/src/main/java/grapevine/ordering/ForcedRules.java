@@ -31,7 +31,7 @@ public final class ForcedRules {
    * @param placedAtMillis if it has an audience and refuses an order; else null
    * @param wrapped as in {@link ForcedOperation#wrapped}
    */
-  public record Ruling(
+  public record Outcome(
       ForcedResult result,
       boolean getsRow,
       List<CallId> erases,
@@ -52,20 +52,20 @@ public final class ForcedRules {
   }
 
   /** Decides the first operation of a call id, and writes the facts that it changes. */
-  public static Ruling decide(CallId callId, Payload payload, ForcedState state) {
+  public static Outcome decide(CallId callId, Payload payload, ForcedState state) {
     Optional<ForcedOperation> operation = understood(callId, payload);
     if (operation.isEmpty()) {
-      return new Ruling(new ForcedResult.NotUnderstood(), false, List.of(), null, null, null);
+      return new Outcome(new ForcedResult.NotUnderstood(), false, List.of(), null, null, null);
     }
     ForcedOperation forced = operation.get();
     ForcedResult result = forced.decide(state);
     boolean getsRow = forced.getsRow(result);
     boolean isListed = !getsRow && forced.person() != null && state.level() >= FeatureLevel.SIXTH;
-    return new Ruling(
+    return new Outcome(
         result,
         getsRow,
         result instanceof ForcedResult.Done ? forced.erases() : List.of(),
-        isListed ? Erased.audienceOf(forced.person()) : null,
+        isListed ? ErasedValues.audienceOf(forced.person()) : null,
         isListed && forced instanceof PlaceOrder order ? order.placedAtMillis() : null,
         forced.wrapped());
   }

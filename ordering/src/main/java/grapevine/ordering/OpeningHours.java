@@ -3,7 +3,7 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.takings.BusinessDay;
-import grapevine.ordering.text.TypedHours;
+import grapevine.ordering.text.HoursParser;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public record OpeningHours(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SpecialDate> dates,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer lastOrdersMinutes) {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
-  private static final List<String> DAYS = TypedHours.DAYS;
+  private static final List<String> DAYS = HoursParser.DAYS;
   public static final int MINUTES_A_DAY = 24 * 60;
 
   /** How far ahead the next opening is looked for. */
@@ -123,14 +123,14 @@ public record OpeningHours(
 
   /**
    * From a template such as {@code {"mon-thu": [["17:00", "00:30"]], "sun": []}}; a day not named
-   * is closed. {@link TypedHours} reads the days and times, so people may write them.
+   * is closed. {@link HoursParser} reads the days and times, so people may write them.
    */
   public static OpeningHours ofTemplate(Map<String, List<List<String>>> template) {
     List<List<Span>> week = new ArrayList<>();
     for (int day = 0; day < DAYS.size(); day++) {
       List<Span> spans = new ArrayList<>();
       for (Map.Entry<String, List<List<String>>> entry : template.entrySet()) {
-        if (TypedHours.days(entry.getKey()).contains(day)) {
+        if (HoursParser.days(entry.getKey()).contains(day)) {
           entry.getValue().forEach(span -> spans.add(span(span.get(0), span.get(1))));
         }
       }
@@ -270,7 +270,7 @@ public record OpeningHours(
   }
 
   private static Span span(String opens, String closes) {
-    List<String> read = TypedHours.span(opens, closes);
+    List<String> read = HoursParser.span(opens, closes);
     int from = LocalTime.parse(read.get(0)).toSecondOfDay() / 60;
     int to = LocalTime.parse(read.get(1)).toSecondOfDay() / 60;
     return new Span(from, to <= from ? to + MINUTES_A_DAY : to);

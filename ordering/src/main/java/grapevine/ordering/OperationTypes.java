@@ -12,19 +12,19 @@ import grapevine.ordering.deliveries.DeliveryOperations;
 import grapevine.ordering.erasure.ErasureOperations;
 import grapevine.ordering.mail.MailOperations;
 import grapevine.ordering.messages.MessageOperations;
-import grapevine.ordering.office.NoteExport;
-import grapevine.ordering.office.Recorded;
+import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.AuditedOperation;
 import grapevine.ordering.orders.OrderOperations;
 import grapevine.ordering.outbox.OutboxOperations;
 import grapevine.ordering.payments.PaymentOperations;
-import grapevine.ordering.places.ProviderOperations;
+import grapevine.ordering.places.OpenDataOperations;
 import grapevine.ordering.restaurants.RestaurantOperations;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.shops.ShopOperations;
 import grapevine.ordering.state.OperationKind;
-import grapevine.ordering.telling.SaveCursor;
-import grapevine.ordering.telling.Tell;
+import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.notifications.QueueNotifications;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.webhooks.WebhookOperations;
@@ -45,7 +45,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               AccountOperations.TYPES,
               RestaurantOperations.TYPES,
               ShopOperations.TYPES,
-              ProviderOperations.TYPES,
+              OpenDataOperations.TYPES,
               OutboxOperations.TYPES,
               PaymentOperations.TYPES,
               WebhookOperations.TYPES,
@@ -53,11 +53,11 @@ public final class OperationTypes extends TypeIdResolverBase {
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               List.of(
-                  new OperationType("tell", Tell.class).since(FeatureLevel.SIXTH),
-                  new OperationType("save-cursor", SaveCursor.class).since(FeatureLevel.SEVENTH)),
+                  new OperationType("tell", QueueNotifications.class).since(FeatureLevel.SIXTH),
+                  new OperationType("save-cursor", SaveSendCursor.class).since(FeatureLevel.SEVENTH)),
               List.of(
-                  new OperationType("recorded", Recorded.class),
-                  new OperationType("note-export", NoteExport.class).since(FeatureLevel.SIXTH)),
+                  new OperationType("recorded", AuditedOperation.class),
+                  new OperationType("note-export", RecordDataExport.class).since(FeatureLevel.SIXTH)),
               MailOperations.TYPES,
               MessageOperations.TYPES,
               ErasureOperations.TYPES,

@@ -6,7 +6,7 @@ import java.util.List;
  * Reads many watched things from one state. An order is sent only if the front end does not have
  * its version, and only once, in however many lists it stands.
  */
-public record ReadWatched(List<Asked> asked, long atMillis)
+public record ReadWatched(List<TargetRequest> asked, long atMillis)
     implements Query<ReadWatched.FoundWatched> {
 
   public ReadWatched {
@@ -16,8 +16,8 @@ public record ReadWatched(List<Asked> asked, long atMillis)
   /**
    * @param known the versions of the orders that the front end has
    */
-  public record Asked(Watched thing, List<Long> known) {
-    public Asked {
+  public record TargetRequest(WatchTarget thing, List<Long> known) {
+    public TargetRequest {
       known = List.copyOf(known);
     }
   }
@@ -25,7 +25,7 @@ public record ReadWatched(List<Asked> asked, long atMillis)
   /**
    * @param sights of the things that were asked for first, at least one: as many as fit
    */
-  public record FoundWatched(List<WatchResult> sights, List<WatchResult.Body> bodies)
+  public record FoundWatched(List<WatchResult> sights, List<WatchResult.OrderBody> bodies)
       implements Answer {
     public FoundWatched {
       sights = List.copyOf(sights);

@@ -6,7 +6,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderPermissions;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.places.Position;
 import java.util.List;
@@ -19,11 +19,11 @@ import java.util.Optional;
  * @param nextCursor null if the list has no more
  * @param cut whether the answer was full before the list's end. It has to be asked for again
  * @param parties null for what all of a role may see, and for an order that does not exist
- * @param answer only for {@link Watched.AnswerTo}
+ * @param answer only for {@link WatchTarget.QueryTarget}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record WatchResult(
-    List<Long> versions, String nextCursor, boolean cut, Parties parties, Answer answer) {
+    List<Long> versions, String nextCursor, boolean cut, AllowedViewers parties, Answer answer) {
   public WatchResult {
     versions = List.copyOf(versions);
   }
@@ -38,9 +38,9 @@ public record WatchResult(
    * @param owner the account that owns the restaurant; null if nobody does
    * @param order null for a list
    */
-  public record Parties(String restaurantId, String owner, OrderRights order) {
-    public static Parties of(OrderRights order) {
-      return new Parties(order.restaurantId(), order.owner(), order);
+  public record AllowedViewers(String restaurantId, String owner, OrderPermissions order) {
+    public static AllowedViewers of(OrderPermissions order) {
+      return new AllowedViewers(order.restaurantId(), order.owner(), order);
     }
 
     /**
@@ -59,13 +59,13 @@ public record WatchResult(
    * @param offer null unless it stands in the list of a cell or a district
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Body(
+  public record OrderBody(
       long version,
       Order order,
       Offer offer,
       @JsonView(FeatureLevel.Seventh.class) Customer customer) {}
 
-  /** The customer of an order, as in {@link OrderRights}. */
+  /** The customer of an order, as in {@link OrderPermissions}. */
   public record Customer(String id, boolean byAccount) {}
 
   /** Where an offer is picked up (null if that is not known), and since when it is offered. */

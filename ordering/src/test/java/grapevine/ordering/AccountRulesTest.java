@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Json;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
-import grapevine.ordering.accounts.AccountFacts.OwnedFact;
+import grapevine.ordering.accounts.AccountFacts.OwnedRestaurantsFact;
 import grapevine.ordering.accounts.AccountFacts.OwnerFact;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.RegisterName;
@@ -88,32 +88,32 @@ class AccountRulesTest {
   void a_restaurant_has_one_owner_and_an_account_knows_its_restaurants() {
     decide(create("a-1", "Ann", null));
     decide(create("a-2", "Bob", null));
-    assertThat(decide(new GiveRestaurant("r1", "a-9"))).isEqualTo(GONE);
-    assertThat(decide(new GiveRestaurant("r1", null))).isEqualTo(DONE);
-    assertThat(decide(new GiveRestaurant("r2", "a-1"))).isEqualTo(DONE);
-    assertThat(decide(new GiveRestaurant("r1", "a-1"))).isEqualTo(DONE);
-    assertThat(decide(new GiveRestaurant("r1", "a-1"))).isEqualTo(DONE);
+    assertThat(decide(new SetRestaurantOwner("r1", "a-9"))).isEqualTo(GONE);
+    assertThat(decide(new SetRestaurantOwner("r1", null))).isEqualTo(DONE);
+    assertThat(decide(new SetRestaurantOwner("r2", "a-1"))).isEqualTo(DONE);
+    assertThat(decide(new SetRestaurantOwner("r1", "a-1"))).isEqualTo(DONE);
+    assertThat(decide(new SetRestaurantOwner("r1", "a-1"))).isEqualTo(DONE);
     assertThat(owned("a-1").restaurantIds()).containsExactly("r1", "r2");
 
-    decide(new GiveRestaurant("r1", "a-2"));
+    decide(new SetRestaurantOwner("r1", "a-2"));
     assertThat(owned("a-1").restaurantIds()).containsExactly("r2");
     assertThat(owned("a-2").restaurantIds()).containsExactly("r1");
     assertThat(owner("r1")).isEqualTo("a-2");
-    decide(new GiveRestaurant("r1", null));
+    decide(new SetRestaurantOwner("r1", null));
     assertThat(owned("a-2").restaurantIds()).isEmpty();
     assertThat(owner("r1")).isNull();
 
     decide(new DeleteAccount("a-1", 9));
-    assertThat(decide(new GiveRestaurant("r3", "a-1"))).isEqualTo(GONE);
+    assertThat(decide(new SetRestaurantOwner("r3", "a-1"))).isEqualTo(GONE);
   }
 
   @Test
   void an_account_owns_so_many_restaurants_at_most() {
     decide(create("a-1", "Ann", null));
     for (int i = 0; i < Bounds.OWNED_RESTAURANTS; i++) {
-      decide(new GiveRestaurant("r" + i, "a-1"));
+      decide(new SetRestaurantOwner("r" + i, "a-1"));
     }
-    assertThat(decide(new GiveRestaurant("more", "a-1")))
+    assertThat(decide(new SetRestaurantOwner("more", "a-1")))
         .isEqualTo(new ForcedResult.NotUnderstood());
     assertThat(facts).doesNotContainKey(AccountFacts.ownerKey("more"));
   }
@@ -153,8 +153,8 @@ class AccountRulesTest {
     return state().find(AccountFacts.accountKey(id), AccountFact.class);
   }
 
-  private OwnedFact owned(String accountId) {
-    return state().find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElseThrow();
+  private OwnedRestaurantsFact owned(String accountId) {
+    return state().find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class).orElseThrow();
   }
 
   private String owner(String restaurantId) {

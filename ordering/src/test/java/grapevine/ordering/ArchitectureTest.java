@@ -31,7 +31,7 @@ class ArchitectureTest {
           List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
           List.of("restaurants"),
           List.of("orders", "shops"),
-          List.of("deliveries", "messages", "office", "takings", "telling"),
+          List.of("deliveries", "messages", "office", "takings", "notifications"),
           List.of("mail"),
           List.of("erasure"));
 

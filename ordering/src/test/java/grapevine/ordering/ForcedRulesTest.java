@@ -12,7 +12,7 @@ import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.cluster.ClusterFacts;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
@@ -20,14 +20,14 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.restaurants.StockFacts;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherFacts;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +71,7 @@ class ForcedRulesTest {
   @Test
   void r26_the_feature_level_rises_and_never_falls() {
     for (int to : new int[] {3, 2, 4}) {
-      assertThat(facts.decide(new RaiseLevel(to))).isEqualTo(DONE);
+      assertThat(facts.decide(new RaiseFeatureLevel(to))).isEqualTo(DONE);
     }
     assertThat(facts.find(ClusterFacts.levelKey(), ClusterFacts.LevelFact.class))
         .contains(new ClusterFacts.LevelFact(4));
@@ -87,11 +87,11 @@ class ForcedRulesTest {
     eachOrder(
         racing,
         (order, race) -> {
-          race.decide(new SetQuarterLimit("r", 2));
-          ForcedResult full = new ForcedResult.QuarterFull(six);
+          race.decide(new SetSlotCapacity("r", 2));
+          ForcedResult full = new ForcedResult.SlotFull(six);
           assertThat(race.results(order)).containsExactly(DONE, DONE, full, full, full);
-          assertThat(race.decide(forLater("next", six + Quarter.MILLIS))).isEqualTo(DONE);
-          race.decide(new SetQuarterLimit("r", null));
+          assertThat(race.decide(forLater("next", six + QuarterHour.MILLIS))).isEqualTo(DONE);
+          race.decide(new SetSlotCapacity("r", null));
           assertThat(race.decide(order.get(4))).isEqualTo(DONE);
         });
   }
@@ -177,7 +177,7 @@ class ForcedRulesTest {
   /** Their limits come with the order. */
   @Test
   void uses_of_a_built_in_voucher_are_counted_in_all_and_for_each_customer() {
-    VoucherUse use = new VoucherUse(3, 2);
+    VoucherUsageLimit use = new VoucherUsageLimit(3, 2);
     assertThat(facts.decide(builtIn("k0", "FIVER", "a", null))).as("not counted").isEqualTo(DONE);
     List<String> customers = List.of("a", "a", "b");
     for (int i = 0; i < customers.size(); i++) {
@@ -190,7 +190,7 @@ class ForcedRulesTest {
     assertThat(facts.decide(builtIn("m", "WELCOME", "a", use))).isEqualTo(DONE);
   }
 
-  private static Operation builtIn(String key, String voucher, String customer, VoucherUse use) {
+  private static Operation builtIn(String key, String voucher, String customer, VoucherUsageLimit use) {
     return order(key, customer, voucher, 300, use, line("a", 1));
   }
 
@@ -237,7 +237,7 @@ class ForcedRulesTest {
         Json.text(
             new OrderCommand(orderId("k"), "c", Actor.CUSTOMER, OrderCommandKind.CANCEL, null, 1)));
     for (String payload : payloads) {
-      ForcedRules.Ruling ruling = ForcedRules.decide(callId("k"), Payload.of(payload), facts);
+      ForcedRules.Outcome ruling = ForcedRules.decide(callId("k"), Payload.of(payload), facts);
       assertThat(ruling.result()).as(payload).isEqualTo(new NotUnderstood());
       assertThat(ruling.getsRow()).isFalse();
     }
@@ -308,7 +308,7 @@ class ForcedRulesTest {
       String customerId,
       String voucher,
       long discountPence,
-      VoucherUse use,
+      VoucherUsageLimit use,
       QuotedLine... lines) {
     return new PlaceOrder(
         orderId(key),
@@ -317,7 +317,7 @@ class ForcedRulesTest {
         1,
         "r",
         "R",
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         List.of(lines),
         1_000,
@@ -341,7 +341,7 @@ class ForcedRulesTest {
 
   private static Operation forLater(String key, long wantedAtMillis) {
     PlaceOrder now = (PlaceOrder) order(key, null, 0, line("chana", 1));
-    Timing timing = new Timing(20, 0, wantedAtMillis);
+    OrderTiming timing = new OrderTiming(20, 0, wantedAtMillis);
     return new PlaceOrder(
         now.orderId(),
         now.customerId(),
@@ -372,11 +372,11 @@ class ForcedRulesTest {
   }
 
   private static String orderId(String key) {
-    return CanonicalHash.orderId(CanonicalHash.callId("c", key));
+    return DerivedIds.orderId(DerivedIds.callId("c", key));
   }
 
   private static CallId callId(String key) {
-    Hash128 hash = CanonicalHash.callId("c", key);
+    Hash128 hash = DerivedIds.callId("c", key);
     return new CallId(hash.high(), hash.low());
   }
 
@@ -395,7 +395,7 @@ class ForcedRulesTest {
     }
 
     ForcedResult decide(Operation operation) {
-      Hash128 hash = CanonicalHash.parseOrderId(operation.orderId()).orElse(new Hash128(7, 7));
+      Hash128 hash = DerivedIds.parseOrderId(operation.orderId()).orElse(new Hash128(7, 7));
       CallId callId = new CallId(hash.high(), hash.low());
       return ForcedRules.decide(callId, Payload.of(Json.bytes(operation)), this).result();
     }

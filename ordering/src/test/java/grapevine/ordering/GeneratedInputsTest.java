@@ -51,7 +51,7 @@ class GeneratedInputsTest {
   @Test
   void order_numbers() {
     optional(
-        random -> OrderNumber.of(CanonicalHash.orderId(hash(random))),
+        random -> OrderNumber.of(DerivedIds.orderId(hash(random))),
         OrderNumber::parse,
         number -> number);
   }
@@ -59,9 +59,9 @@ class GeneratedInputsTest {
   @Test
   void ids_of_orders_and_messages() {
     optional(
-        random -> CanonicalHash.orderId(hash(random)),
-        CanonicalHash::parseOrderId,
-        CanonicalHash::orderId);
+        random -> DerivedIds.orderId(hash(random)),
+        DerivedIds::parseOrderId,
+        DerivedIds::orderId);
     optional(random -> Message.idOf(hash(random)), Message::parseId, Message::idOf);
   }
 

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.orders.Basket;
+import grapevine.ordering.orders.ReorderBasket;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -52,24 +52,24 @@ class KitchenJsonTest {
   @Test
   void edits_are_written_with_their_facts_in_a_fixed_order() {
     assertReadsBack(
-        new KitchenEdit.AddDish("r", "d-1", HALWA, 5),
+        new RestaurantEdit.AddDish("r", "d-1", HALWA, 5),
         "{\"op\":\"add-dish\",\"restaurantId\":\"r\",\"itemId\":\"d-1\",\"dish\":"
             + DISH
             + ",\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.EditDish("r", "d-1", HALWA, 5),
+        new RestaurantEdit.EditDish("r", "d-1", HALWA, 5),
         "{\"op\":\"edit-dish\",\"restaurantId\":\"r\",\"itemId\":\"d-1\",\"dish\":"
             + DISH
             + ",\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SwitchDish("r", "d-1", false, 5, null),
+        new RestaurantEdit.SetDishAvailability("r", "d-1", false, 5, null),
         "{\"op\":\"switch-dish\",\"restaurantId\":\"r\",\"itemId\":\"d-1\",\"inStock\":false,"
             + "\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SetPause("r", null, 5),
+        new RestaurantEdit.SetPause("r", null, 5),
         "{\"op\":\"set-pause\",\"restaurantId\":\"r\",\"untilMillis\":null,\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SetTerms("r", 7, List.of(new DeliveryTerms.Band(1, 2)), 5),
+        new RestaurantEdit.SetTerms("r", 7, List.of(new DeliveryTerms.Band(1, 2)), 5),
         "{\"op\":\"set-terms\",\"restaurantId\":\"r\",\"minimumOrderPence\":7,"
             + "\"bands\":[{\"minimumAmountPence\":1,\"feePence\":2}],\"atMillis\":5}");
     assertReadsBack(
@@ -81,16 +81,16 @@ class KitchenJsonTest {
   @Test
   void what_level_2_adds_is_written_only_if_it_is_used() {
     assertReadsBack(
-        new KitchenEdit.SetProfile("r", PROFILE, 5),
+        new RestaurantEdit.SetProfile("r", PROFILE, 5),
         "{\"op\":\"set-profile\",\"restaurantId\":\"r\",\"profile\":{\"name\":\"Ann's\",\"cuisines\":"
             + "[\"pies\"],\"address\":\"1 High Street\",\"phone\":\"0191 1\",\"postcode\":\"DH1 3LE\","
             + "\"latitude\":54.5,\"longitude\":-1.5,\"delivery\":true,\"collection\":false,"
             + "\"radiusMetres\":3000,\"outcodes\":[],\"preparationMinutes\":20},\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SetListed("r", false, 5),
+        new RestaurantEdit.SetListed("r", false, 5),
         "{\"op\":\"set-listed\",\"restaurantId\":\"r\",\"listed\":false,\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SwitchDish("r", "d-1", false, 5, 9L),
+        new RestaurantEdit.SetDishAvailability("r", "d-1", false, 5, 9L),
         "{\"op\":\"switch-dish\",\"restaurantId\":\"r\",\"itemId\":\"d-1\",\"inStock\":false,"
             + "\"atMillis\":5,\"untilMillis\":9}");
     List<Menu.Choice> choices =
@@ -109,7 +109,7 @@ class KitchenJsonTest {
             true,
             List.of(new Menu.Option("size", "Size", 1, 1, choices)));
     assertReadsBack(
-        new KitchenEdit.SetMenu("r", List.of(new KitchenEdit.MenuDish("tea", tea)), 5),
+        new RestaurantEdit.SetMenu("r", List.of(new RestaurantEdit.MenuDish("tea", tea)), 5),
         "{\"op\":\"set-menu\",\"restaurantId\":\"r\",\"dishes\":[{\"itemId\":\"tea\",\"dish\":{"
             + "\"category\":\"Drinks\",\"name\":\"Tea\",\"pricePence\":150,\"diet\":[],\"allergens\":[],"
             + "\"onMenu\":true,\"description\":\"Hot\",\"allergensStated\":true,\"options\":[{"
@@ -120,12 +120,12 @@ class KitchenJsonTest {
     List<OpeningHours.SpecialDate> closed =
         List.of(new OpeningHours.SpecialDate("2026-12-25", List.of()));
     assertReadsBack(
-        new KitchenEdit.SetHours("r", new OpeningHours(OpeningHours.never().week(), closed, 30), 5),
+        new RestaurantEdit.SetHours("r", new OpeningHours(OpeningHours.never().week(), closed, 30), 5),
         "{\"op\":\"set-hours\",\"restaurantId\":\"r\",\"hours\":{\"week\":[[],[],[],[],[],[],[]],"
             + "\"dates\":[{\"date\":\"2026-12-25\",\"spans\":[]}],\"lastOrdersMinutes\":30},"
             + "\"atMillis\":5}");
     assertReadsBack(
-        new KitchenEdit.SetTerms(
+        new RestaurantEdit.SetTerms(
             "r",
             7,
             List.of(new DeliveryTerms.Band(1, 2)),
@@ -170,7 +170,7 @@ class KitchenJsonTest {
         new OpeningHours(
             List.of(monday, List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
     assertReadsBack(
-        new KitchenEdit.SetHours("r", hours, 5),
+        new RestaurantEdit.SetHours("r", hours, 5),
         "{\"op\":\"set-hours\",\"restaurantId\":\"r\",\"hours\":{\"week\":[[{\"opens\":1080,"
             + "\"closes\":1560}],[],[],[],[],[],[]]},\"atMillis\":5}");
   }
@@ -185,18 +185,18 @@ class KitchenJsonTest {
             new OrderQuery.GetBasket("o-1", "c", null))) {
       assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
     }
-    Kitchen kitchen =
-        new Kitchen(
+    RestaurantConfiguration kitchen =
+        new RestaurantConfiguration(
             "r",
-            List.of(KitchenDish.of("d-1", HALWA)),
+            List.of(ConfiguredDish.of("d-1", HALWA)),
             1,
             OpeningHours.always(),
             5L,
             new DeliveryTerms(1, List.of(new DeliveryTerms.Band(1, 2)), 3, List.of()),
             null,
             null);
-    QuoteRequest request = new QuoteRequest("r", Service.COLLECTION, null, List.of(), null, 0);
-    Basket basket = new Basket("o-1", request, List.of(new Basket.Missing("i", "I", null)));
+    QuoteRequest request = new QuoteRequest("r", FulfilmentType.COLLECTION, null, List.of(), null, 0);
+    ReorderBasket basket = new ReorderBasket("o-1", request, List.of(new ReorderBasket.Missing("i", "I", null)));
     for (Answer answer :
         List.of(new RestaurantQuery.FoundKitchen(kitchen), new OrderQuery.FoundBasket(basket))) {
       assertThat(Json.read(Json.bytes(answer), Answer.class)).isEqualTo(answer);
@@ -208,9 +208,9 @@ class KitchenJsonTest {
     List<String> many = Collections.nCopies(21, "nuts");
     assertThatThrownBy(() -> new DishDetails("c", "n", 1, many, List.of(), true, null, null, null))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new KitchenEdit.SetTerms("r", 1, List.of(), 1))
+    assertThatThrownBy(() -> new RestaurantEdit.SetTerms("r", 1, List.of(), 1))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new KitchenEdit.EditDish("r", "i", null, 1))
+    assertThatThrownBy(() -> new RestaurantEdit.EditDish("r", "i", null, 1))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

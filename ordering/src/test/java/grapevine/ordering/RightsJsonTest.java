@@ -7,31 +7,31 @@ import grapevine.common.Json;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.EndResetLinks;
+import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
-import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.cluster.ChangeSettings;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.orders.Actor;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.restaurants.Drivers;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.shops.SetDishPhoto;
-import grapevine.ordering.shops.SetLook;
-import grapevine.ordering.shops.SetShopAddress;
+import grapevine.ordering.shops.SetShopBranding;
+import grapevine.ordering.shops.SetShopSlug;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -39,12 +39,12 @@ import org.junit.jupiter.api.Test;
 /** Exact JSON of the operations about rights, which are stored for ever and need level 6 (R26). */
 class RightsJsonTest {
   private static final PasswordHash HASH = new PasswordHash("h");
-  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+  private static final String ORDER = DerivedIds.orderId(new Hash128(1, 2));
 
   @Test
   void decisions_about_accounts_are_written_in_a_fixed_form() {
     assertStoredAs(
-        new SetJob("r", "a", Job.COOK),
+        new SetStaffRole("r", "a", StaffRole.COOK),
         "{'op':'set-job','restaurantId':'r','accountId':'a','job':'COOK'}");
     assertStoredAs(
         new ApproveCourier("a", false),
@@ -57,13 +57,13 @@ class RightsJsonTest {
   @Test
   void links_are_written_in_a_fixed_form() {
     assertStoredAs(
-        new IssueLink("l", new Link(Link.Purpose.STAFF, "r", Job.DRIVER, null, null, "a", 7)),
+        new IssueLink("l", new OneTimeLink(OneTimeLink.Purpose.STAFF, "r", StaffRole.DRIVER, null, null, "a", 7)),
         "{'op':'issue-link','linkId':'l','link':{'purpose':'STAFF','restaurantId':'r','job':'DRIVER',"
             + "'issuer':'a','expiresAtMillis':7}}");
     assertStoredAs(
-        new UseLink("l", 5, null, "a", null),
+        new RedeemLink("l", 5, null, "a", null),
         "{'op':'use-link','linkId':'l','atMillis':5,'accountId':'a'}");
-    EndResetLinks end = new EndResetLinks("a");
+    RevokeResetLinks end = new RevokeResetLinks("a");
     assertThat(Json.text(end)).isEqualTo("{\"op\":\"end-reset-links\",\"accountId\":\"a\"}");
     assertThat(end.level()).isEqualTo(7);
   }
@@ -78,17 +78,17 @@ class RightsJsonTest {
   @Test
   void ways_of_payment_and_corrections_are_written_in_a_fixed_form() {
     assertStoredAs(
-        new KitchenEdit.SetPaymentMethods(
+        new RestaurantEdit.SetPaymentMethods(
             "r", List.of(PaymentMethod.ONLINE, PaymentMethod.CASH), 5),
         "{'op':'set-payment-methods','restaurantId':'r','methods':['CASH','ONLINE'],'atMillis':5}");
     assertStoredAs(
-        new KitchenEdit.SetStripeAccount("r", "acct_1", 5),
+        new RestaurantEdit.SetStripeAccount("r", "acct_1", 5),
         "{'op':'set-stripe-account','restaurantId':'r','account':'acct_1','atMillis':5}");
     assertStoredAs(
         new ChangeSettings(null, null, null, null, true, null, null, null),
         "{'op':'change-settings','onlinePayments':true}");
     assertStoredAs(
-        new ShortenOrder("o", List.of(), null, 5, true),
+        new RemoveOrderItems("o", List.of(), null, 5, true),
         "{'op':'shorten-order','orderId':'o','lines':[],'atMillis':5,'byOperator':true}");
     assertStoredAs(
         new OrderCommand(
@@ -101,7 +101,7 @@ class RightsJsonTest {
   void shops_are_written_in_a_fixed_form() {
     String hash = "0f".repeat(32);
     assertStoredAs(
-        new SetLook("r", "#1a2b3c", null, hash, 5),
+        new SetShopBranding("r", "#1a2b3c", null, hash, 5),
         "{'op':'set-look','restaurantId':'r','colour':'#1a2b3c','cover':'"
             + hash
             + "','atMillis':5}");
@@ -111,21 +111,21 @@ class RightsJsonTest {
             + hash
             + "','atMillis':5}");
     assertStoredAs(
-        new SetShopAddress("r", List.of("a", "b"), true),
+        new SetShopSlug("r", List.of("a", "b"), true),
         "{'op':'set-shop-address','restaurantId':'r','wishes':['a','b'],'onlyFirst':true}");
   }
 
   @Test
   void own_drivers_are_written_in_a_fixed_form() {
     assertStoredAs(
-        new KitchenEdit.SetDrivers("r", Drivers.OWN_FIRST, 5),
+        new RestaurantEdit.SetDrivers("r", DriverPolicy.OWN_FIRST, 5),
         "{'op':'set-drivers','restaurantId':'r','drivers':'OWN_FIRST','atMillis':5}");
     assertStoredAs(
         new SetVat("r", new Vat("GB123456789", null, "1 Elvet", 20, Map.of("b", 0, "a", 5)), 5),
         "{'op':'set-vat','restaurantId':'r','vat':{'number':'GB123456789','address':'1 Elvet',"
             + "'deliveryPercent':20,'percents':{'a':5,'b':0}},'atMillis':5}");
     assertStoredAs(
-        new HandOver(ORDER, null, Actor.RESTAURANT, 5),
+        new AssignDriver(ORDER, null, Actor.RESTAURANT, 5),
         "{'op':'hand-over','orderId':'"
             + ORDER
             + "','driver':null,'by':'RESTAURANT','atMillis':5}");
@@ -149,11 +149,11 @@ class RightsJsonTest {
 
   @Test
   void a_rise_to_an_earlier_level_says_nothing_that_its_release_cannot_read() {
-    assertThat(RaiseLevel.ofNewCluster(5, false)).isEqualTo(new RaiseLevel(5));
+    assertThat(RaiseFeatureLevel.ofNewCluster(5, false)).isEqualTo(new RaiseFeatureLevel(5));
     assertStoredAs(
-        RaiseLevel.ofNewCluster(6, false),
+        RaiseFeatureLevel.ofNewCluster(6, false),
         "{'op':'raise-level','to':6,'isNew':true,'retentionMonths':13}");
-    assertThat(Json.text(RaiseLevel.ofNewCluster(6, true)))
+    assertThat(Json.text(RaiseFeatureLevel.ofNewCluster(6, true)))
         .isEqualTo("{\"op\":\"raise-level\",\"to\":6,\"isNew\":true}");
   }
 

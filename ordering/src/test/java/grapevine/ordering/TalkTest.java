@@ -12,7 +12,7 @@ import grapevine.ordering.messages.Notice;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** What people tell one another: its exact JSON, which is stored for ever, and its bounds. */
 class TalkTest {
   private static final Hash128 HASH = new Hash128(1, 2);
-  private static final String ORDER = CanonicalHash.orderId(HASH);
+  private static final String ORDER = DerivedIds.orderId(HASH);
   private static final Author ANN = new Author("g-1", "a-1", "Ann");
 
   @Test
@@ -35,12 +35,12 @@ class TalkTest {
         {"op":"post-notice","by":{"customerId":"g-1","accountId":"a-1","name":"Ann"},"text":"Hello","atMillis":5}""");
     assertWritten(
         new PostMessage(
-            ThreadKind.ORDER, Threads.ofOrder("o-1"), null, "o-1", ANN, Role.CUSTOMER, "Hi", 5),
+            ThreadKind.ORDER, ThreadNames.ofOrder("o-1"), null, "o-1", ANN, Role.CUSTOMER, "Hi", 5),
         """
         {"op":"post-message","kind":"ORDER","thread":"order/o-1","inbox":null,"about":"o-1",\
         "by":{"customerId":"g-1","accountId":"a-1","name":"Ann"},"as":"CUSTOMER","text":"Hi","atMillis":5}""");
     assertWritten(
-        new MarkRead(Threads.inboxOf("a-1"), List.of("m-1"), 5),
+        new MarkRead(ThreadNames.inboxOf("a-1"), List.of("m-1"), 5),
         """
         {"op":"mark-read","inbox":"account/a-1","ids":["m-1"],"atMillis":5}""");
     assertWritten(
@@ -69,9 +69,9 @@ class TalkTest {
 
   @Test
   void a_thread_of_two_is_the_same_for_both_and_no_others() {
-    assertThat(Threads.between("b", "a")).isEqualTo(Threads.between("a", "b"));
-    assertThat(Threads.between("a/b", "c")).isNotEqualTo(Threads.between("a", "b/c"));
-    assertThat(Threads.between("x".repeat(99) + "/", "/".repeat(100)))
+    assertThat(ThreadNames.between("b", "a")).isEqualTo(ThreadNames.between("a", "b"));
+    assertThat(ThreadNames.between("a/b", "c")).isNotEqualTo(ThreadNames.between("a", "b/c"));
+    assertThat(ThreadNames.between("x".repeat(99) + "/", "/".repeat(100)))
         .hasSizeLessThan(Bounds.THREAD_CHARS);
   }
 

@@ -6,14 +6,14 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
@@ -25,27 +25,27 @@ import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.AskErasure;
-import grapevine.ordering.erasure.AskRetention;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
-import grapevine.ordering.erasure.ErasureTurns;
-import grapevine.ordering.erasure.Scope;
-import grapevine.ordering.mail.Addressee;
-import grapevine.ordering.mail.AdmitMail;
-import grapevine.ordering.mail.ConfirmAddress;
-import grapevine.ordering.mail.Hindrance;
+import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.mail.HashedRecipient;
+import grapevine.ordering.mail.CheckMailRateLimit;
+import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.mail.UnsentReason;
 import grapevine.ordering.mail.MailKeys;
-import grapevine.ordering.mail.NoteKeptBack;
-import grapevine.ordering.mail.RequestMail;
-import grapevine.ordering.mail.RequestReset;
-import grapevine.ordering.mail.StopMail;
-import grapevine.ordering.office.Deed;
-import grapevine.ordering.office.NoteExport;
+import grapevine.ordering.mail.RecordUnsentMail;
+import grapevine.ordering.mail.RequestConfirmationMail;
+import grapevine.ordering.mail.RequestPasswordReset;
+import grapevine.ordering.mail.SetMailOptOut;
+import grapevine.ordering.office.AuditedAction;
+import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.OfficeQuery;
-import grapevine.ordering.office.RecordEntry;
-import grapevine.ordering.office.Recorded;
-import grapevine.ordering.office.Stuck;
+import grapevine.ordering.office.AuditEntry;
+import grapevine.ordering.office.AuditedOperation;
+import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.BasketLine;
@@ -63,30 +63,30 @@ import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.orders.Reserved;
+import grapevine.ordering.orders.ReservationLevel;
 import grapevine.ordering.orders.Slot;
-import grapevine.ordering.orders.StartTelling;
+import grapevine.ordering.orders.StartNotifications;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Batch;
 import grapevine.ordering.outbox.EndAction;
 import grapevine.ordering.outbox.LastBatch;
-import grapevine.ordering.outbox.TakeAction;
+import grapevine.ordering.outbox.LeaseAction;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.CompareNow;
-import grapevine.ordering.payments.Comparison;
-import grapevine.ordering.payments.FollowOrder;
-import grapevine.ordering.payments.MarkRepaid;
-import grapevine.ordering.payments.MoneyCase;
-import grapevine.ordering.payments.NoteCase;
-import grapevine.ordering.payments.NoteComparison;
-import grapevine.ordering.payments.NoteStatement;
+import grapevine.ordering.payments.StartReconciliation;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
+import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.RecordPaymentIssue;
+import grapevine.ordering.payments.RecordReconciliation;
+import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.TickOff;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ResolvePaymentIssue;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Menu;
@@ -97,21 +97,21 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
-import grapevine.ordering.telling.Occasion;
-import grapevine.ordering.telling.SaveCursor;
-import grapevine.ordering.telling.Tell;
-import grapevine.ordering.telling.Telling;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.ordering.webhooks.AddWebhook;
-import grapevine.ordering.webhooks.Announce;
-import grapevine.ordering.webhooks.Delivered;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
+import grapevine.ordering.webhooks.CompletedDeliveries;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.ResendDelivery;
-import grapevine.ordering.webhooks.SetAddressExceptions;
-import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
+import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.TestWebhook;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
@@ -127,7 +127,7 @@ import org.junit.jupiter.api.Test;
  */
 class VocabularyJsonTest {
   private static final Hash128 HASH = new Hash128(1, 2);
-  private static final String PAID = CanonicalHash.orderId(HASH);
+  private static final String PAID = DerivedIds.orderId(HASH);
   private static final QuotedLine LINE =
       new QuotedLine("chana", "Chana masala", 2, 850, 1700, List.of("Mild"));
   private static final DeliverTo DOOR =
@@ -154,21 +154,21 @@ class VocabularyJsonTest {
   @Test
   void a_use_of_special_rights_is_written_with_ids_and_amounts() {
     assertReadsBack(
-        new Recorded("r", "a", 5, new DeleteAccount("b", 5)),
+        new AuditedOperation("r", "a", 5, new DeleteAccount("b", 5)),
         Operation.class,
         """
         {"op":"recorded","entryId":"r","by":"a","atMillis":5,\
         "operation":{"op":"delete-account","accountId":"b","atMillis":5}}\
         """);
     assertReadsBack(
-        new NoteExport("r", null, 5, "b", null),
+        new RecordDataExport("r", null, 5, "b", null),
         Operation.class,
         """
         {"op":"note-export","entryId":"r","by":null,"atMillis":5,"accountId":"b","orderId":null}\
         """);
     assertReadsBack(
-        new RecordEntry("a", 5, Deed.of(Deed.Kind.REFUND, null, "r", "o-1").with("pence", 35)),
-        RecordEntry.class,
+        new AuditEntry("a", 5, AuditedAction.of(AuditedAction.Kind.REFUND, null, "r", "o-1").with("pence", 35)),
+        AuditEntry.class,
         """
         {"by":"a","atMillis":5,"deed":{"kind":"REFUND","restaurantId":"r","orderId":"o-1",\
         "details":{"pence":35}},"audience":"record/REFUND"}\
@@ -196,7 +196,7 @@ class VocabularyJsonTest {
 
   @Test
   void forced_operations_are_written_with_their_facts_in_a_fixed_order() {
-    String order = CanonicalHash.orderId(HASH);
+    String order = DerivedIds.orderId(HASH);
     assertReadsBack(
         new RegisterName(NameKind.ACCOUNT, UniqueName.parse(" Ann  Lee").orElseThrow(), "c"),
         Operation.class,
@@ -230,7 +230,7 @@ class VocabularyJsonTest {
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10,"each":1}\
         """);
     assertReadsBack(
-        new RaiseLevel(2),
+        new RaiseFeatureLevel(2),
         Operation.class,
         """
         {"op":"raise-level","to":2}\
@@ -253,7 +253,7 @@ class VocabularyJsonTest {
         """);
     assertReadsBack(
         new EndVoucher("oak"), Operation.class, "{\"op\":\"end-voucher\",\"code\":\"OAK\"}");
-    String order = CanonicalHash.orderId(new Hash128(1, 2));
+    String order = DerivedIds.orderId(new Hash128(1, 2));
     assertReadsBack(
         new AnswerReview(order, "v", "Thanks", 7),
         Operation.class,
@@ -265,9 +265,9 @@ class VocabularyJsonTest {
 
   @Test
   void a_batch_of_the_outbox_is_written_with_its_steps_in_a_fixed_order() {
-    Attempt attempt = Attempt.failed("No answer.", 9).finding(new AskProvider(PAID, 5));
+    Attempt attempt = Attempt.failed("No answer.", 9).finding(new RefreshPayment(PAID, 5));
     assertReadsBack(
-        new Batch(List.of(new EndAction("a", 1, attempt, 5), new TakeAction("b", 0, "rm1", 60))),
+        new Batch(List.of(new EndAction("a", 1, attempt, 5), new LeaseAction("b", 0, "rm1", 60))),
         Operation.class,
         """
         {"op":"batch","steps":[{"op":"end-action","id":"a","turn":1,"attempt":{"ending":"FAILED",\
@@ -297,7 +297,7 @@ class VocabularyJsonTest {
   @Test
   void the_book_of_money_is_kept_by_operations_in_a_fixed_order() {
     assertReadsBack(
-        new FollowOrder(
+        new SyncPaymentWithOrder(
             "r", new Checkout(PAID, "acct_1", 900, "R", "https://r/", 9, 7), 0L, 2, 800L, 5),
         Operation.class,
         """
@@ -306,11 +306,11 @@ class VocabularyJsonTest {
         "duePence":800,"atMillis":5}\
         """
             .replace("PAID", PAID));
-    List<Statement.Refunded> refunds =
-        List.of(new Statement.Refunded("f", 100, Refund.State.DONE, 4));
-    Statement said = new Statement("cs_1", Statement.Stage.TAKEN, null, "pi_1", 800, refunds, null);
+    List<ProviderStatus.Refunded> refunds =
+        List.of(new ProviderStatus.Refunded("f", 100, Refund.State.DONE, 4));
+    ProviderStatus said = new ProviderStatus("cs_1", ProviderStatus.Stage.TAKEN, null, "pi_1", 800, refunds, null);
     assertReadsBack(
-        new NoteStatement(PAID, said, List.of("g"), false, 5),
+        new RecordProviderStatus(PAID, said, List.of("g"), false, 5),
         Operation.class,
         """
         {"op":"note-statement","orderId":"PAID","statement":{"checkoutId":"cs_1","stage":"TAKEN","url":null,\
@@ -338,7 +338,7 @@ class VocabularyJsonTest {
         """
             .replace("PAID", PAID));
     assertReadsBack(
-        new MarkRepaid(PAID, "f"),
+        new MarkRefundRepaid(PAID, "f"),
         Operation.class,
         """
         {"op":"mark-repaid","orderId":"PAID","refundId":"f"}\
@@ -348,17 +348,17 @@ class VocabularyJsonTest {
 
   @Test
   void cases_and_comparisons_are_written_in_a_fixed_order() {
-    MoneyCase second = new MoneyCase(MoneyCase.Kind.SECOND_PAYMENT, "pi_2", 900, "HELD");
-    Comparison.Report report =
-        new Comparison.Report(9, 1, 3, 2, 0, List.of(new Comparison.Difference(PAID, second)), 0);
-    Comparison.Run run = new Comparison.Run(report, Comparison.Part.REFUNDS, "re_1", List.of(-1));
+    PaymentIssue second = new PaymentIssue(PaymentIssue.Kind.SECOND_PAYMENT, "pi_2", 900, "HELD");
+    Reconciliation.Report report =
+        new Reconciliation.Report(9, 1, 3, 2, 0, List.of(new Reconciliation.Difference(PAID, second)), 0);
+    Reconciliation.Run run = new Reconciliation.Run(report, Reconciliation.Part.REFUNDS, "re_1", List.of(-1));
     assertReadsBack(
         new Batch(
             List.of(
-                new NoteCase(PAID, second, false, 5),
-                new TickOff(PAID, second.id(), "r"),
-                new CompareNow("", 5),
-                new NoteComparison(new Comparison("", null, run)))),
+                new RecordPaymentIssue(PAID, second, false, 5),
+                new ResolvePaymentIssue(PAID, second.id(), "r"),
+                new StartReconciliation("", 5),
+                new RecordReconciliation(new Reconciliation("", null, run)))),
         Operation.class,
         """
         {"op":"batch","steps":[{"op":"note-case","orderId":"%1$s","noted":%2$s,"isOver":false,\
@@ -382,14 +382,14 @@ class VocabularyJsonTest {
             new ForcedResult.ClaimLost("c"),
             new ForcedResult.SoldOut("chana", 1),
             new ForcedResult.VoucherUsedUp("LUCKY"),
-            new ForcedResult.QuarterFull(900_000),
+            new ForcedResult.SlotFull(900_000),
             new ForcedResult.VoucherChanged("LUCKY", 300),
             new ForcedResult.VoucherTaken("LUCKY"),
             new ForcedResult.NotUnderstood(),
             new ForcedResult.LinkGone(),
             new ForcedResult.StaffFull(),
-            new ForcedResult.Overtaken(),
-            new ForcedResult.StepsLost(List.of(0, 2)),
+            new ForcedResult.Superseded(),
+            new ForcedResult.StepsRejected(List.of(0, 2)),
             new ForcedResult.RefundTooLarge(5),
             new ForcedResult.PasswordChanged(),
             new ForcedResult.AccountGone());
@@ -463,16 +463,16 @@ class VocabularyJsonTest {
 
   @Test
   void the_operations_of_webhooks_are_written_with_their_facts_in_a_fixed_order() {
-    String order = CanonicalHash.orderId(HASH);
+    String order = DerivedIds.orderId(HASH);
     WebhookEvent placed = new WebhookEvent(1, EventType.PLACED, 5);
     assertThat(
             Stream.of(
                     new AddWebhook("w", "r", "a", "https://t/", List.of(EventType.READY), "c", 5),
-                    new SwitchWebhook("w", Webhook.State.OFF),
+                    new SetWebhookState("w", Webhook.State.OFF),
                     new TestWebhook("w", HASH, 5),
                     new ResendDelivery("w", "d", 5),
-                    new Announce(order, "r", List.of(placed), 6),
-                    new SetAddressExceptions(List.of("t:80")))
+                    new QueueWebhookEvents(order, "r", List.of(placed), 6),
+                    new SetAddressAllowlist(List.of("t:80")))
                 .map(operation -> Json.text(operation).replace('"', '\'').replace(order, "o")))
         .containsExactly(
             "{'op':'add-webhook','id':'w','restaurantId':'r','by':'a','url':'https://t/',"
@@ -487,13 +487,13 @@ class VocabularyJsonTest {
 
   @Test
   void a_cursor_and_the_facts_that_it_leaves_are_written_in_a_fixed_order() {
-    String order = CanonicalHash.orderId(HASH);
-    Announce announce = new Announce(order, "r", List.of(), 6);
+    String order = DerivedIds.orderId(HASH);
+    QueueWebhookEvents announce = new QueueWebhookEvents(order, "r", List.of(), 6);
 
     assertThat(
             Stream.of(
-                    new SaveCursor(announce, 1, 2, OrderStatus.READY, List.of(), List.of()),
-                    new Delivered("w", order, List.of()),
+                    new SaveSendCursor(announce, 1, 2, OrderStatus.READY, List.of(), List.of()),
+                    new CompletedDeliveries("w", order, List.of()),
                     new LastBatch(7, ForcedResult.DONE))
                 .map(each -> Json.text(each).replace('"', '\'').replace(order, "o")))
         .containsExactly(
@@ -506,7 +506,7 @@ class VocabularyJsonTest {
 
   @Test
   void contacts_and_messages_are_written_with_their_facts_in_a_fixed_order() {
-    String order = CanonicalHash.orderId(HASH);
+    String order = DerivedIds.orderId(HASH);
     PushSubscription push =
         new PushSubscription(
             "https://p/",
@@ -514,7 +514,7 @@ class VocabularyJsonTest {
             "a",
             new PushSubscription.Area(null, 100, List.of("DH1")),
             new PushSubscription.Login("s", 1));
-    Telling telling = new Telling("p", "sub", order, Occasion.READY, 5);
+    Notification telling = new Notification("p", "sub", order, NotificationType.READY, 5);
     assertThat(
             Stream.of(
                     new SetEmail("p", "a@b", "n", 5),
@@ -523,9 +523,9 @@ class VocabularyJsonTest {
                     new DropSubscription("p", "sub", 5),
                     new SetAddress(
                         "p", "adr", new SavedAddress("A", "1", null, POSTCODE, null, null), 5),
-                    new StartTelling(order, OrderStatus.PLACED, 5),
-                    new Tell(
-                        new Announce(order, "r", List.of(), 6),
+                    new StartNotifications(order, OrderStatus.PLACED, 5),
+                    new QueueNotifications(
+                        new QueueWebhookEvents(order, "r", List.of(), 6),
                         1,
                         OrderStatus.READY,
                         List.of(telling)))
@@ -542,7 +542,7 @@ class VocabularyJsonTest {
             "{'op':'tell','announce':{'op':'announce','orderId':'o','restaurantId':'r','events':[],"
                 + "'atMillis':6},'announcedBefore':1,'status':'READY','messages':[{'person':'p',"
                 + "'subscriptionId':'sub','orderId':'o','occasion':'READY','atMillis':5}]}");
-    assertThat(Telling.in(telling.task())).isEqualTo(telling);
+    assertThat(Notification.in(telling.task())).isEqualTo(telling);
   }
 
   @Test
@@ -550,7 +550,7 @@ class VocabularyJsonTest {
     QuoteRequest basket =
         new QuoteRequest(
             "r",
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             "DH1 3LE",
             List.of(new BasketLine("chana", 2, List.of("heat-mild"))),
             null,
@@ -566,22 +566,22 @@ class VocabularyJsonTest {
             new OrderQuery.GetOrder("o-1", "c"),
             new OrderQuery.GetOrder("o-1", new Viewer("a-1", "a-1", Role.COURIER)),
             new OrderQuery.ListOrders("c", 20, null),
-            new OfficeQuery.SeekRestaurants("", null),
-            new OfficeQuery.SeekAccounts("ann", Approval.WAITING, null),
-            new OfficeQuery.SeekOrders("ann", "r", 7, null),
-            new OfficeQuery.SeekStuck(Stuck.LATE, 7, null),
-            new OfficeQuery.ListCases("r", null),
-            new OfficeQuery.ListComparisons(null),
+            new OfficeQuery.SearchRestaurants("", null),
+            new OfficeQuery.SearchAccounts("ann", CourierApproval.WAITING, null),
+            new OfficeQuery.SearchOrders("ann", "r", 7, null),
+            new OfficeQuery.SearchStuckOrders(StuckReason.LATE, 7, null),
+            new OfficeQuery.ListPaymentIssues("r", null),
+            new OfficeQuery.ListReconciliations(null),
             new AccountQuery.GetName(NameKind.RESTAURANT, "Chana House"),
             new DeliveryQuery.GetClaim("o-1"),
             new OrderQuery.GetAdjustment("o-1"),
-            new OrderQuery.GetPaymentStage(CanonicalHash.orderId(HASH)),
+            new OrderQuery.GetPaymentStage(DerivedIds.orderId(HASH)),
             new RestaurantQuery.GetStock("r", List.of("chana")),
             new GetVoucher("LUCKY"),
-            new OrderQuery.ListInbox("r", Viewer.guest("c"), true, 20, null),
+            new OrderQuery.ListKitchenOrders("r", Viewer.guest("c"), true, 20, null),
             new DeliveryQuery.ListOffers(null, 20, null, 7),
             new DeliveryQuery.ListClaimed("a-1", 20, null),
-            new OrderQuery.ListInbox("r", Viewer.guest("c"), true, 20, null, true, 7L),
+            new OrderQuery.ListKitchenOrders("r", Viewer.guest("c"), true, 20, null, true, 7L),
             new OrderQuery.ListSlots("r", POSTCODE, 7, 8, 20, 7));
     for (Query<?> query : queries) {
       assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
@@ -604,22 +604,22 @@ class VocabularyJsonTest {
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true)),
-            new OrderQuery.Prepared(
+            new OrderQuery.PreparedOrder(
                 order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
                 null),
-            new OrderQuery.Prepared(
+            new OrderQuery.PreparedOrder(
                 null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null,
                 null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
-            new OrderQuery.Prepared(
+            new OrderQuery.PreparedOrder(
                 null,
                 null,
                 QUOTE,
                 "R",
                 true,
-                new VoucherUse(100, 1),
+                new VoucherUsageLimit(100, 1),
                 "LUCKY-7",
                 new Position(54.77, -1.57),
                 null,
@@ -629,11 +629,11 @@ class VocabularyJsonTest {
                 true,
                 null),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
-            new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
-            new OrderQuery.FoundPaymentStage(Statement.Stage.HELD, true),
+            new DeliveryQuery.FoundClaim("o-1", FulfilmentType.DELIVERY, OrderStatus.READY, "c", null),
+            new OrderQuery.FoundPaymentStage(ProviderStatus.Stage.HELD, true),
             new OrderQuery.FoundAdjustment(
                 new AdjustReservation(
-                    "o-1", 1, Reserved.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),
+                    "o-1", 1, ReservationLevel.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),
                 true),
             new RestaurantQuery.FoundStock(
                 "r", List.of(new RestaurantQuery.StockLevel("chana", null))),
@@ -650,26 +650,26 @@ class VocabularyJsonTest {
   @Test
   void the_operations_of_mail_hold_hashes_and_no_address() {
     MailKeys.Hashes hashes = new MailKeys.Hashes("a", "m");
-    Addressee to = new Addressee("p", hashes, "n");
+    HashedRecipient to = new HashedRecipient("p", hashes, "n");
     String hashed = "'hashes':{'address':'a','mailbox':'m'}";
     String addressee = "'to':{'personId':'p'," + hashed + ",'network':'n'}";
     String call = "'call':'" + HASH + "'";
     Map.<Operation, String>of(
-            new AdmitMail("t", "o", "PLACED", to, 5),
+            new CheckMailRateLimit("t", "o", "PLACED", to, 5),
                 "{'op':'admit-mail','taskId':'t','orderId':'o','occasion':'PLACED',"
                     + addressee
                     + ",'atMillis':5}",
-            new NoteKeptBack("p", "a", Hindrance.STOPPED, 5),
+            new RecordUnsentMail("p", "a", UnsentReason.STOPPED, 5),
                 "{'op':'note-kept-back','personId':'p','address':'a','hindrance':'STOPPED','atMillis':5}",
-            new RequestMail(HASH, to, true, 5),
+            new RequestConfirmationMail(HASH, to, true, 5),
                 "{'op':'request-mail'," + call + "," + addressee + ",'test':true,'atMillis':5}",
-            new RequestReset(HASH, "c", "a", "l", 5),
+            new RequestPasswordReset(HASH, "c", "a", "l", 5),
                 "{'op':'request-reset',"
                     + call
                     + ",'accountId':'c','address':'a','linkId':'l','atMillis':5}",
-            new ConfirmAddress("p", hashes, 5),
+            new ConfirmEmailAddress("p", hashes, 5),
                 "{'op':'confirm-address','personId':'p'," + hashed + ",'atMillis':5}",
-            new StopMail("m", true), "{'op':'stop-mail','mailbox':'m','stopped':true}")
+            new SetMailOptOut("m", true), "{'op':'stop-mail','mailbox':'m','stopped':true}")
         .forEach(
             (operation, json) ->
                 assertReadsBack(operation, Operation.class, json.replace('\'', '"')));
@@ -678,15 +678,15 @@ class VocabularyJsonTest {
   @Test
   void the_operations_of_erasures_hold_only_ids() {
     Map.<Operation, String>of(
-            new AskErasure("e", new Scope("a", List.of("g"), null, null), 5),
+            new RequestErasure("e", new ErasureScope("a", List.of("g"), null, null), 5),
             "{'op':'ask-erasure','id':'e','scope':{'accountId':'a','guestIds':['g']},'atMillis':5}",
-            new AskRetention("m", 5, 2),
+            new RequestRetentionErasure("m", 5, 2),
             "{'op':'ask-retention','member':'m','atMillis':5,'majority':2}",
             new AdvanceErasure("e", 2, 5),
             "{'op':'advance-erasure','id':'e','turn':2,'atMillis':5}",
             new EraseRows("e", 2, List.of(HASH), 1),
             "{'op':'erase-rows','id':'e','turn':2,'rows':['" + HASH + "'],'orders':1}",
-            new ConfirmErasures("m", new ErasureTurns.Confirmed(2, 1)),
+            new ConfirmErasures("m", new ErasureProgress.Confirmed(2, 1)),
             "{'op':'confirm-erasures','member':'m','confirmed':{'executed':2,'purged':1}}")
         .forEach(
             (operation, json) ->
@@ -706,7 +706,7 @@ class VocabularyJsonTest {
         1,
         "r",
         "R",
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         POSTCODE,
         List.of(LINE),
         1700,
@@ -737,7 +737,7 @@ class VocabularyJsonTest {
         2,
         "r",
         "R",
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         POSTCODE,
         List.of(LINE),
         1700,

@@ -10,7 +10,7 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.forced.ForcedLogFactory;
@@ -242,7 +242,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /** For tests: reads the committed state. The caller closes it. */
-  CommittedStates newReader() {
+  CommittedStateSource newReader() {
     return database.newReader();
   }
 

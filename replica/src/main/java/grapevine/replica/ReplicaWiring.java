@@ -9,7 +9,7 @@ import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
-import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Input;
 import grapevine.protocol.MemberId;
@@ -144,7 +144,7 @@ final class ReplicaWiring {
       HostPort advertised,
       ForcedLogFactory forcedLogs,
       LiveProviders providers,
-      Performers performers,
+      ActionPerformers performers,
       Scheduler scheduler,
       Duration callWaitMax,
       Map<String, HostPort> peerTargets,
@@ -307,7 +307,7 @@ final class ReplicaWiring {
     return part;
   }
 
-  private OutboxJob outbox(Performers performers) {
+  private OutboxJob outbox(ActionPerformers performers) {
     return new OutboxJob(
         me,
         this::there,

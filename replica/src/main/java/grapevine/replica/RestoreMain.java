@@ -7,7 +7,7 @@ import grapevine.database.DatabaseRefusedException;
 import grapevine.database.DiskFullCheck;
 import grapevine.database.ClusterRestore;
 import grapevine.database.StorageFailedException;
-import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.MemberId;
 import grapevine.replica.erasure.ErasureListFinder;
@@ -212,7 +212,7 @@ final class RestoreMain extends ServerCommand {
           "If there were any, empty "
               + data
               + " and restore again with --erasures FILE. Each old replica manager has the file "
-              + ErasureListText.NAME
+              + ErasureListFormat.NAME
               + " in its directory.");
     }
     // Members that begin with different states would never become equal.

@@ -9,13 +9,13 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Operation;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureTurns;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -73,7 +73,7 @@ class ErasureInClusterTest {
       assertThat(cluster.get("rm2", SnapshotEndpoint.PATH).statusCode()).isEqualTo(200);
       assertThat(traces("rm2/snapshots")).isNotEmpty();
 
-      ask(cluster, Scope.ofAccount(PersonalData.accountId(ACCOUNT)));
+      ask(cluster, ErasureScope.ofAccount(PersonalData.accountId(ACCOUNT)));
       awaitStage(cluster, Erasure.Stage.GATHERING);
       letSessionsEnd(cluster);
       awaitStage(cluster, Erasure.Stage.COMPLETE);
@@ -95,7 +95,7 @@ class ErasureInClusterTest {
       leaveTraces(cluster);
       cluster.stop("rm3");
 
-      ask(cluster, Scope.ofGuest(GUEST));
+      ask(cluster, ErasureScope.ofGuest(GUEST));
       awaitStage(cluster, Erasure.Stage.GATHERING);
       await().until(() -> missing(cluster).equals(List.of("rm3")));
       RecoveryTest.place(cluster, "rm2", 1);
@@ -116,7 +116,7 @@ class ErasureInClusterTest {
       restartDamaged(cluster, "UPDATE state SET digest = digest + 1");
       assertThat(traces("rm2")).anyMatch(file -> file.toString().contains(".damaged-"));
 
-      ask(cluster, Scope.ofGuest(GUEST));
+      ask(cluster, ErasureScope.ofGuest(GUEST));
       awaitStage(cluster, Erasure.Stage.COMPLETE);
       assertForgotten(cluster);
 
@@ -159,7 +159,7 @@ class ErasureInClusterTest {
       assertThat(
               cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
-      ask(cluster, Scope.ofGuest(GUEST));
+      ask(cluster, ErasureScope.ofGuest(GUEST));
       awaitStage(cluster, Erasure.Stage.COMPLETE);
 
       cluster.restart("rm3");
@@ -180,7 +180,7 @@ class ErasureInClusterTest {
     try (TestCluster cluster = started()) {
       leaveTraces(cluster);
       force(cluster, "rm2", ACCOUNT, MARKED.account(ACCOUNT, GUEST));
-      ask(cluster, Scope.ofAccount(PersonalData.accountId(ACCOUNT)));
+      ask(cluster, ErasureScope.ofAccount(PersonalData.accountId(ACCOUNT)));
       awaitStage(cluster, Erasure.Stage.GATHERING);
       cluster.join("rm4", "rm1");
       cluster.awaitState("rm1", "rm4", Member.State.ACTIVE);
@@ -208,7 +208,7 @@ class ErasureInClusterTest {
       // Only a rewrite needs room.
       Files.delete(cluster.directory("rm1").resolve("replica.db-clean"));
       Path retired = Files.createDirectory(cluster.directory("rm1").resolve("retired-1"));
-      ask(cluster, Scope.ofGuest(GUEST));
+      ask(cluster, ErasureScope.ofGuest(GUEST));
       awaitStage(cluster, Erasure.Stage.PURGING);
       await().until(() -> read(cluster, "rm1", ErasureInClusterTest::isPurgeDue));
       time.advance(Duration.ofSeconds(10));
@@ -244,10 +244,10 @@ class ErasureInClusterTest {
       force(cluster, "rm1", new CallId(201, 1), ChangeSettings.ofRetention(120));
       awaitWithoutTime(() -> Files.exists(ages));
 
-      ask(cluster, Scope.ofGuest("guest-2"));
-      long asked = read(cluster, "rm1", state -> ErasureTurns.in(state::fact).turn());
+      ask(cluster, ErasureScope.ofGuest("guest-2"));
+      long asked = read(cluster, "rm1", state -> ErasureProgress.in(state::fact).turn());
       awaitWithoutTime(
-          () -> read(cluster, "rm1", state -> ErasureTurns.in(state::fact).turn()) > asked);
+          () -> read(cluster, "rm1", state -> ErasureProgress.in(state::fact).turn()) > asked);
     }
   }
 
@@ -298,8 +298,8 @@ class ErasureInClusterTest {
     }
   }
 
-  private void ask(TestCluster cluster, Scope scope) {
-    force(cluster, "rm1", new CallId(200, 1), new AskErasure(ERASURE, scope, time.millis()));
+  private void ask(TestCluster cluster, ErasureScope scope) {
+    force(cluster, "rm1", new CallId(200, 1), new RequestErasure(ERASURE, scope, time.millis()));
   }
 
   /** Each member begins its wait for them when it sees the erasure. */
@@ -388,7 +388,7 @@ class ErasureInClusterTest {
   private static List<String> missing(TestCluster cluster) {
     Erasure erasure = erasure(cluster);
     return read(
-            cluster, "rm1", state -> ErasureTurns.in(state::fact).missing(erasure, state.members()))
+            cluster, "rm1", state -> ErasureProgress.in(state::fact).missing(erasure, state.members()))
         .stream()
         .map(MemberId::name)
         .toList();
@@ -398,8 +398,8 @@ class ErasureInClusterTest {
     return read(cluster, "rm1", state -> state.operation(callId));
   }
 
-  private static <T> T read(TestCluster cluster, String name, CommittedStates.Reading<T> reading) {
-    try (CommittedStates states = cluster.replica(name).newReader()) {
+  private static <T> T read(TestCluster cluster, String name, CommittedStateSource.Reading<T> reading) {
+    try (CommittedStateSource states = cluster.replica(name).newReader()) {
       return states.newest(reading);
     }
   }

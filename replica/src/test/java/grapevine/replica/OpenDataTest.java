@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.AreaLoaded;
-import grapevine.ordering.places.ProviderFact.AreaWanted;
-import grapevine.ordering.places.ProviderFact.PostcodeResolved;
-import grapevine.ordering.places.ProviderFact.PostcodeWanted;
-import grapevine.ordering.places.ProviderFact.RatingsLoaded;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
-import grapevine.ordering.places.ProviderFact.Want;
-import grapevine.ordering.places.ProviderMode;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.OpenDataSources;
 import grapevine.replica.opendata.ProviderSource;
@@ -57,7 +57,7 @@ class OpenDataTest {
 
   @Test
   void an_area_comes_after_its_restaurants_and_names_them() {
-    List<ProviderFact> facts = area(List.of(found("node/1", 5L), found("way/2")), rated(5L));
+    List<OpenDataUpdate> facts = area(List.of(found("node/1", 5L), found("way/2")), rated(5L));
     assertThat(facts).hasSize(3);
     assertThat(facts.get(0))
         .isEqualTo(
@@ -81,7 +81,7 @@ class OpenDataTest {
 
   @Test
   void while_the_agency_does_not_answer_its_ratings_stand() {
-    List<ProviderFact> facts =
+    List<OpenDataUpdate> facts =
         area(List.of(found("node/1", 5L)), new ProviderResult.Failed<>(FailureReason.TIMEOUT, 0));
     assertThat(((RestaurantFound) facts.get(0)).hygiene()).isEqualTo(KNOWN);
     assertThat(((AreaLoaded) facts.get(1)).sources()).containsExactly("osm");
@@ -93,8 +93,8 @@ class OpenDataTest {
     assertThat(fresh.hygiene()).isNull();
     RestaurantFound before = fresh.rated(KNOWN);
     AreaRestaurants map = new AreaRestaurants(TILE, List.of(found("node/1", 7L)), false, FETCHED);
-    List<ProviderFact> facts =
-        OpenDataSources.area(AreaWanted.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
+    List<OpenDataUpdate> facts =
+        OpenDataSources.area(AreaRequested.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
     assertThat(((RestaurantFound) facts.get(0)).hygiene()).isEqualTo(KNOWN);
   }
 
@@ -107,7 +107,7 @@ class OpenDataTest {
     for (ProviderResult<AreaHygieneRatings> hygiene :
         List.of(rated(6L), ProviderResult.<AreaHygieneRatings>failed(FailureReason.TIMEOUT))) {
       assertThat(
-              OpenDataSources.area(AreaWanted.now(TILE, FETCHED), map, hygiene, id -> Optional.of(second)))
+              OpenDataSources.area(AreaRequested.now(TILE, FETCHED), map, hygiene, id -> Optional.of(second)))
           .startsWith(second);
     }
   }
@@ -119,10 +119,10 @@ class OpenDataTest {
             found("node/1", Availability.NO, Availability.NO),
             found("node/2", Availability.NO, Availability.UNKNOWN),
             found("node/3", Availability.UNKNOWN, Availability.NO));
-    List<ProviderFact> facts = area(restaurants, rated(5L));
+    List<OpenDataUpdate> facts = area(restaurants, rated(5L));
     assertThat(facts).hasSize(3);
-    assertThat(((RestaurantFound) facts.get(0)).only()).isEqualTo(Service.DELIVERY);
-    assertThat(((RestaurantFound) facts.get(1)).only()).isEqualTo(Service.COLLECTION);
+    assertThat(((RestaurantFound) facts.get(0)).only()).isEqualTo(FulfilmentType.DELIVERY);
+    assertThat(((RestaurantFound) facts.get(1)).only()).isEqualTo(FulfilmentType.COLLECTION);
     assertThat(((AreaLoaded) facts.get(2)).restaurantIds())
         .containsExactly("osm-node-2", "osm-node-3");
   }
@@ -174,7 +174,7 @@ class OpenDataTest {
           fetch(
               server,
               providers -> new OpenDataSources.RestaurantSource(providers, () -> FETCHED),
-              AreaWanted.now(TILE, FETCHED));
+              AreaRequested.now(TILE, FETCHED));
       assertThat(fetched.facts()).singleElement().isInstanceOf(AreaLoaded.class);
       assertThat(fetched.silence().provider()).isEqualTo("fsa");
     }
@@ -184,17 +184,17 @@ class OpenDataTest {
     return fetch(
         server,
         providers -> new OpenDataSources.PostcodeSource(providers, () -> FETCHED),
-        PostcodeWanted.now(POSTCODE, FETCHED));
+        PostcodeRequested.now(POSTCODE, FETCHED));
   }
 
   private FetchResult fetch(
-      MockWebServer server, Function<Providers, ProviderSource> source, Want want) {
+      MockWebServer server, Function<Providers, ProviderSource> source, DataRequest want) {
     URI url = URI.create("http://127.0.0.1:" + server.getPort());
     ProviderSettings settings =
-        new ProviderSettings(ProviderMode.AUTO, url, url, url, Optional.of("ops@example.org"));
+        new ProviderSettings(OpenDataMode.AUTO, url, url, url, Optional.of("ops@example.org"));
     try (Providers providers = TestProviders.withPatience(settings);
         ReplicaDatabase database = ReplicaDatabase.open(directory, "rm1", () -> 7);
-        ProviderWants known = database.providerWants()) {
+        OpenDataRequests known = database.providerWants()) {
       return source.apply(providers).fetch(want, known);
     }
   }
@@ -207,10 +207,10 @@ class OpenDataTest {
         .build();
   }
 
-  private static List<ProviderFact> area(
+  private static List<OpenDataUpdate> area(
       List<OsmRestaurant> restaurants, ProviderResult<AreaHygieneRatings> hygiene) {
     AreaRestaurants found = new AreaRestaurants(TILE, restaurants, false, FETCHED);
-    return OpenDataSources.area(AreaWanted.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
+    return OpenDataSources.area(AreaRequested.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
   }
 
   private static Optional<RestaurantFound> known(String id) {

@@ -7,14 +7,14 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Payload;
@@ -34,10 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 class OutboxTest {
   private static final String[] NAMES = {"rm1", "rm2", "rm3"};
   private static final CallId ORDER = new CallId(1, 1);
-  private static final String ORDER_ID = CanonicalHash.orderId(Hash128.of(ORDER));
+  private static final String ORDER_ID = DerivedIds.orderId(Hash128.of(ORDER));
 
   @TempDir Path directory;
-  private final ProviderInMemory provider = new ProviderInMemory(HostClock.SYSTEM::millis);
+  private final InMemoryPaymentProvider provider = new InMemoryPaymentProvider(HostClock.SYSTEM::millis);
   private final AtomicReference<String> firstCaller = new AtomicReference<>();
 
   @Test
@@ -53,7 +53,7 @@ class OutboxTest {
           .contains("grapevine_actions_total{ending=\"later\",kind=\"payment\"} 1.0");
 
       assertThat(provider.pay(provider.statementsOf(ORDER_ID).get(0).checkoutId())).isTrue();
-      Update ask = update(new CallId(2, 2), new AskProvider(ORDER_ID, HostClock.SYSTEM.millis()));
+      Update ask = update(new CallId(2, 2), new RefreshPayment(ORDER_ID, HostClock.SYSTEM.millis()));
       link.call(new ReplicaCall.ForcedCall(1_000_001, ask, TestFrontEnd.DEADLINE_TICKS));
 
       await().until(() -> order(link).status().equals("PLACED"));

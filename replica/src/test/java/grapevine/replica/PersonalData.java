@@ -1,14 +1,14 @@
 package grapevine.replica;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.protocol.CallId;
 
@@ -18,11 +18,11 @@ public record PersonalData(String name, String phone) {
   public static final long AT_MILLIS = 1_700_000_000_000L;
 
   public static String orderId(CallId callId) {
-    return CanonicalHash.orderId(Hash128.of(callId));
+    return DerivedIds.orderId(Hash128.of(callId));
   }
 
   public static String accountId(CallId callId) {
-    return CanonicalHash.accountId(Hash128.of(callId));
+    return DerivedIds.accountId(Hash128.of(callId));
   }
 
   public PlaceOrder order(CallId callId, String customerId, long atMillis) {
@@ -37,7 +37,7 @@ public record PersonalData(String name, String phone) {
   public PostMessage message(CallId order, String guestId) {
     return new PostMessage(
         ThreadKind.ORDER,
-        Threads.ofOrder(orderId(order)),
+        ThreadNames.ofOrder(orderId(order)),
         null,
         orderId(order),
         new Author(guestId, null, null),

@@ -16,7 +16,7 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.DatabaseCopy;
 import grapevine.ordering.Operation;
-import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopBranding;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Member;
 import grapevine.protocol.Outcome;
@@ -221,7 +221,7 @@ class PhotosInClusterTest {
   /** Makes it the logo of one shop, and waits until all members have executed that. */
   private void use(byte[] blob) {
     updates++;
-    Operation look = new SetLook("r1", null, PhotoBlob.hash(blob), null, updates);
+    Operation look = new SetShopBranding("r1", null, PhotoBlob.hash(blob), null, updates);
     Update update =
         new Update(
             new CallId(updates, 1), Token.EMPTY, 1000L * updates, 7, Payload.of(Json.bytes(look)));

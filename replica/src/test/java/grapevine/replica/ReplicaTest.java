@@ -3,7 +3,7 @@ package grapevine.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.link.LinkMessage;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Outcome;
@@ -183,10 +183,10 @@ class ReplicaTest {
       watching.read(ORDER, Token.EMPTY);
       UpdateReply placed = cluster.link("rm1").place(ORDER, Token.EMPTY);
 
-      watching.await(() -> watching.changes().containsKey(Subjects.ofOrder(ORDER)));
+      watching.await(() -> watching.changes().containsKey(IndexKeys.ofOrder(ORDER)));
 
-      assertThat(watching.changes()).containsKey(Subjects.ofCustomer(TestFrontEnd.CUSTOMER));
-      VectorTimestamp shown = watching.changes().get(Subjects.ofOrder(ORDER));
+      assertThat(watching.changes()).containsKey(IndexKeys.ofCustomer(TestFrontEnd.CUSTOMER));
+      VectorTimestamp shown = watching.changes().get(IndexKeys.ofOrder(ORDER));
       assertThat(shown.covers(placed.dot())).isTrue();
       assertThat(TestFrontEnd.isFound(watching.read(ORDER, new Token(shown, List.of(), 0))))
           .isTrue();

@@ -6,10 +6,10 @@ import grapevine.common.Hash128;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.ErasureListText;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureListFormat;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.PendingWrite;
@@ -149,10 +149,10 @@ class RestoreMainTest {
     Path key = Files.writeString(old.resolve("cluster.key"), KEY);
     Path given = writeList(directory.resolve("mailed"), CLUSTER, 1);
     Path beside =
-        writeList(directory.resolve(ErasureListText.nameBesideBackups(CLUSTER)), CLUSTER, 2);
-    Path ofMember = writeList(old.resolve("rm2").resolve(ErasureListText.NAME), CLUSTER, 1, 3);
+        writeList(directory.resolve(ErasureListFormat.nameBesideBackups(CLUSTER)), CLUSTER, 2);
+    Path ofMember = writeList(old.resolve("rm2").resolve(ErasureListFormat.NAME), CLUSTER, 1, 3);
     Path foreign = writeList(directory.resolve("erasures-ffff0000.txt"), "ffff0000", 4);
-    Path empty = Files.createFile(old.resolve(ErasureListText.NAME));
+    Path empty = Files.createFile(old.resolve(ErasureListFormat.NAME));
     assertThat(restore("--cluster-key", key.toString(), "--erasures", given.toString())).isZero();
     assertThat(said.toString())
         .contains(
@@ -177,7 +177,7 @@ class RestoreMainTest {
   @Test
   void a_list_that_is_cut_off_is_refused_if_named_and_used_with_a_warning_if_found()
       throws Exception {
-    Path list = writeList(directory.resolve(ErasureListText.NAME), CLUSTER, 1, 2);
+    Path list = writeList(directory.resolve(ErasureListFormat.NAME), CLUSTER, 1, 2);
     String text = Files.readString(list);
     Files.writeString(list, text.substring(0, text.indexOf("e-2")));
     assertThat(restore("--erasures", list.toString())).isEqualTo(2);
@@ -220,9 +220,9 @@ class RestoreMainTest {
     for (int n : orders) {
       entries.add(
           new ErasureList.Entry(
-              "e-" + n, n, Scope.ofOrders(List.of(CanonicalHash.orderId(new Hash128(n, n))))));
+              "e-" + n, n, ErasureScope.ofOrders(List.of(DerivedIds.orderId(new Hash128(n, n))))));
     }
-    return Files.write(file, new ErasureListText(cluster, new ErasureList(entries)).bytes());
+    return Files.write(file, new ErasureListFormat(cluster, new ErasureList(entries)).bytes());
   }
 
   private String stateOf(String member, String... lists) {

@@ -1,7 +1,7 @@
 package grapevine.replica;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.PlaceOrder;
@@ -31,7 +31,7 @@ record SoupOrder(String orderId, String customerId, long placedAtMillis) {
         placedAtMillis,
         "r1",
         "The Vine",
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
         900,

@@ -3,7 +3,7 @@ package grapevine.replica;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;
@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The real state without a disk or a cluster, for single tries of a performer. */
-public final class StateInMemory implements CommittedStates {
+public final class StateInMemory implements CommittedStateSource {
   private static final MemberId ME = new MemberId("rm1", 1);
 
   private final OrderingState state = new OrderingState(RowsOnDisk.NONE, 0, 0, row -> {});

@@ -14,7 +14,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.CallId;
@@ -101,7 +101,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   QueryReply read(CallId callId, Token prev) {
-    String orderId = CanonicalHash.orderId(new Hash128(callId.high(), callId.low()));
+    String orderId = DerivedIds.orderId(new Hash128(callId.high(), callId.low()));
     Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(orderId, CUSTOMER)));
     return (QueryReply)
         call(new ReplicaCall.QueryCall(calls.incrementAndGet(), prev, query, DEADLINE_TICKS));

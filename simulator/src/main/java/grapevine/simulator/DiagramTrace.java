@@ -1,6 +1,6 @@
 package grapevine.simulator;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Effect;
 import grapevine.protocol.FrontEndEffect;
@@ -146,7 +146,7 @@ final class DiagramTrace implements Trace {
   private static List<String> orderIn(String violation) {
     Matcher named = ORDER.matcher(violation);
     return named.find()
-        ? CanonicalHash.parseOrderId(named.group()).stream()
+        ? DerivedIds.parseOrderId(named.group()).stream()
             .map(hash -> hash.hex().substring(0, CALL_ID_CHARS))
             .toList()
         : List.of();

@@ -1,6 +1,6 @@
 package grapevine.simulator;
 
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Effect;
@@ -59,7 +59,7 @@ public final class Marks implements Probe {
       reachedIf(after.isForLater(), Mark.OFFERED_FOR_LATER);
       reachedIf(before.claim() != null, Mark.OFFERED_AGAIN);
       reachedIf(after.facts().district() != null, Mark.OFFERED_IN_A_DISTRICT);
-      reachedIf(after.drivers() != Drivers.PUBLIC, Mark.OFFERED_TO_OWN_DRIVERS);
+      reachedIf(after.drivers() != DriverPolicy.PUBLIC, Mark.OFFERED_TO_OWN_DRIVERS);
     }
     reachedIf(!before.isHandedOver() && after.isHandedOver(), Mark.HANDED_OVER);
     reachedIf(before.isHandedOver() && !after.isHandedOver(), Mark.TAKEN_BACK);

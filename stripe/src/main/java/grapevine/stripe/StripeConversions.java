@@ -2,8 +2,8 @@ package grapevine.stripe;
 
 import com.stripe.model.PaymentIntent;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import java.util.Map;
 
 /** Converts Stripe's API objects into the types of Grapevine's payment ledger. */
@@ -29,7 +29,7 @@ final class StripeConversions {
     };
   }
 
-  static Statement.Refunded refunded(com.stripe.model.Refund refund) {
+  static ProviderStatus.Refunded refunded(com.stripe.model.Refund refund) {
     Refund.State state =
         switch (refund.getStatus()) {
           case "succeeded" -> Refund.State.DONE;
@@ -37,7 +37,7 @@ final class StripeConversions {
           default -> Refund.State.PENDING;
         };
     String ours = value(refund.getMetadata(), MetadataKeys.REFUND);
-    return new Statement.Refunded(
+    return new ProviderStatus.Refunded(
         ours == null ? refund.getId() : ours,
         refund.getAmount(),
         state,

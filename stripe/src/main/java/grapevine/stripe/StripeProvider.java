@@ -23,11 +23,11 @@ import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionRetrieveParams;
 import com.stripe.service.V1Services;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,7 +47,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private static final String REFUNDS = "latest_charge.refunds";
   private static final String INTENT_AND_REFUNDS = "payment_intent." + REFUNDS;
-  private static final long PAGE = Extract.LINES_MAX;
+  private static final long PAGE = ProviderListPage.LINES_MAX;
 
   static {
     Stripe.enableTelemetry = false;
@@ -77,14 +77,14 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public Statement open(Checkout checkout, String key) throws Failure {
+  public ProviderStatus open(Checkout checkout, String key) throws Failure {
     RequestOptions options = write(checkout, key);
     return call(
         () -> statement(checkout, stripe.checkout().sessions().create(session(checkout), options)));
   }
 
   @Override
-  public Statement read(Checkout checkout, String checkoutId) throws Failure {
+  public ProviderStatus read(Checkout checkout, String checkoutId) throws Failure {
     SessionRetrieveParams all =
         SessionRetrieveParams.builder().addExpand(INTENT_AND_REFUNDS).build();
     RequestOptions options = in(checkout.account()).build();
@@ -93,7 +93,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public Statement release(Checkout checkout, Statement openOrHeld, String key) throws Failure {
+  public ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure {
     String id = openOrHeld.checkoutId();
     RequestOptions options = write(checkout, key);
     if (openOrHeld.stage() == Stage.OPEN) {
@@ -109,7 +109,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public Statement take(Checkout checkout, Statement held, long pence, String key) throws Failure {
+  public ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key) throws Failure {
     PaymentIntentCaptureParams capture =
         PaymentIntentCaptureParams.builder().setAmountToCapture(pence).addExpand(REFUNDS).build();
     return call(
@@ -121,7 +121,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public Statement refund(Checkout checkout, Statement taken, Refund refund, String key)
+  public ProviderStatus refund(Checkout checkout, ProviderStatus taken, Refund refund, String key)
       throws Failure {
     RefundCreateParams wanted =
         RefundCreateParams.builder()
@@ -140,7 +140,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public Extract list(String account, Extract.Of what, long sinceMillis, String after)
+  public ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after)
       throws Failure {
     RequestOptions options = in(account).build();
     long since = Math.max(0, sinceMillis / 1_000);
@@ -153,7 +153,7 @@ public final class StripeProvider implements PaymentProvider {
             });
   }
 
-  private Extract payments(long since, String after, RequestOptions options)
+  private ProviderListPage payments(long since, String after, RequestOptions options)
       throws StripeException {
     PaymentIntentListParams page =
         PaymentIntentListParams.builder()
@@ -164,7 +164,7 @@ public final class StripeProvider implements PaymentProvider {
     return extract(stripe.paymentIntents().list(page, options), intent -> line(intent, null, null));
   }
 
-  private Extract refunds(long since, String after, RequestOptions options) throws StripeException {
+  private ProviderListPage refunds(long since, String after, RequestOptions options) throws StripeException {
     RefundListParams page =
         RefundListParams.builder()
             .setCreated(RefundListParams.Created.builder().setGte(since).build())
@@ -177,7 +177,7 @@ public final class StripeProvider implements PaymentProvider {
         refund -> line(refund.getPaymentIntentObject(), StripeConversions.refunded(refund), null));
   }
 
-  private Extract disputes(long since, String after, RequestOptions options)
+  private ProviderListPage disputes(long since, String after, RequestOptions options)
       throws StripeException {
     DisputeListParams page =
         DisputeListParams.builder()
@@ -191,22 +191,22 @@ public final class StripeProvider implements PaymentProvider {
         dispute -> line(dispute.getPaymentIntentObject(), null, dispute.getStatus()));
   }
 
-  private static <T extends HasId> Extract extract(
-      StripeCollection<T> page, Function<T, Extract.Line> line) {
+  private static <T extends HasId> ProviderListPage extract(
+      StripeCollection<T> page, Function<T, ProviderListPage.Line> line) {
     List<T> all = page.getData();
-    return new Extract(
+    return new ProviderListPage(
         all.stream().map(line).filter(Objects::nonNull).toList(),
         page.getHasMore() ? all.get(all.size() - 1).getId() : null);
   }
 
   /** Null if the payment is not this cluster's. Payments of other programs may have no intent. */
-  private Extract.Line line(PaymentIntent intent, Statement.Refunded refund, String dispute) {
+  private ProviderListPage.Line line(PaymentIntent intent, ProviderStatus.Refunded refund, String dispute) {
     Map<String, String> metadata = intent == null ? null : intent.getMetadata();
     String orderId = StripeConversions.value(metadata, MetadataKeys.ORDER);
     if (orderId == null || !cluster.equals(StripeConversions.value(metadata, MetadataKeys.CLUSTER))) {
       return null;
     }
-    return new Extract.Line(
+    return new ProviderListPage.Line(
         orderId, intent.getId(), StripeConversions.stage(intent), StripeConversions.pence(intent), refund, dispute);
   }
 
@@ -235,13 +235,13 @@ public final class StripeProvider implements PaymentProvider {
         .build();
   }
 
-  private Statement statement(Checkout checkout, Session session) throws Failure {
+  private ProviderStatus statement(Checkout checkout, Session session) throws Failure {
     PaymentIntent intent = session.getPaymentIntentObject();
     if (intent != null && StripeConversions.stage(intent) != Stage.OPEN) {
       return statement(checkout, session.getId(), intent);
     }
     boolean isExpired = session.getStatus().equals("expired");
-    return new Statement(
+    return new ProviderStatus(
         session.getId(),
         isExpired ? Stage.RELEASED : Stage.OPEN,
         isExpired ? null : session.getUrl(),
@@ -251,16 +251,16 @@ public final class StripeProvider implements PaymentProvider {
         null);
   }
 
-  private Statement statement(Checkout checkout, String checkoutId, PaymentIntent intent)
+  private ProviderStatus statement(Checkout checkout, String checkoutId, PaymentIntent intent)
       throws Failure {
     Stage stage = StripeConversions.stage(intent);
     if (stage != Stage.TAKEN) {
 
-      return new Statement(checkoutId, stage, null, intent.getId(), 0, List.of(), null);
+      return new ProviderStatus(checkoutId, stage, null, intent.getId(), 0, List.of(), null);
     }
     RequestOptions options = in(checkout.account()).build();
     try {
-      return new Statement(
+      return new ProviderStatus(
           checkoutId,
           stage,
           null,
@@ -275,7 +275,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /** The oldest first. A list that lacks one could cause a second refund, so it is all or none. */
-  private List<Statement.Refunded> refundsOf(PaymentIntent intent, RequestOptions options)
+  private List<ProviderStatus.Refunded> refundsOf(PaymentIntent intent, RequestOptions options)
       throws StripeException, Failure {
     StripeCollection<com.stripe.model.Refund> all = intent.getLatestChargeObject().getRefunds();
     if (all == null || all.getHasMore()) {
@@ -286,7 +286,7 @@ public final class StripeProvider implements PaymentProvider {
     if (all.getHasMore()) {
       throw new Failure("The payment has more than " + PAGE + " refunds at Stripe.", false);
     }
-    List<Statement.Refunded> refunds = new ArrayList<>();
+    List<ProviderStatus.Refunded> refunds = new ArrayList<>();
     all.getData().forEach(refund -> refunds.add(StripeConversions.refunded(refund)));
     Collections.reverse(refunds);
     return refunds;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.Statement.Refunded;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.standin.Call;
 import grapevine.standin.Ledger;
 import grapevine.standin.Mishaps.Mishap;
@@ -52,25 +52,25 @@ class StripeProviderTest {
 
   @Test
   void money_is_held_then_taken_in_part_then_refunded_with_one_call_for_each_step() throws Failure {
-    Statement open = provider.open(ORDER, "open");
+    ProviderStatus open = provider.open(ORDER, "open");
     assertThat(open.stage()).isEqualTo(Stage.OPEN);
     assertThat(open.url()).startsWith(standIn.url());
     assertThat(open.paymentId()).isNull();
 
     Payment paid = ledger.pay("order-1");
-    Statement held = provider.read(ORDER, open.checkoutId());
+    ProviderStatus held = provider.read(ORDER, open.checkoutId());
 
     assertThat(held)
         .isEqualTo(
-            new Statement(
+            new ProviderStatus(
                 open.checkoutId(), Stage.HELD, null, paid.intentId(), 0, List.of(), null));
 
-    Statement taken = provider.take(ORDER, held, 2_000, "take");
+    ProviderStatus taken = provider.take(ORDER, held, 2_000, "take");
     assertThat(taken.stage()).isEqualTo(Stage.TAKEN);
     assertThat(taken.takenPence()).isEqualTo(2_000);
     assertThat(taken.refunds()).isEmpty();
 
-    Statement refunded = provider.refund(ORDER, taken, refund("r1", 300), "refund");
+    ProviderStatus refunded = provider.refund(ORDER, taken, refund("r1", 300), "refund");
     assertThat(refunded.refunds()).containsExactly(new Refunded("r1", 300, Refund.State.DONE, NOW));
     assertThat(refunded.takenPence()).isEqualTo(2_000);
     assertThat(List.of(Call.values()))
@@ -96,10 +96,10 @@ class StripeProviderTest {
 
   @Test
   void a_declined_card_leaves_the_page_open_until_it_is_closed() throws Failure {
-    Statement open = provider.open(ORDER, "open");
+    ProviderStatus open = provider.open(ORDER, "open");
     ledger.decline("order-1");
 
-    Statement declined = provider.read(ORDER, open.checkoutId());
+    ProviderStatus declined = provider.read(ORDER, open.checkoutId());
     assertThat(declined.stage()).isEqualTo(Stage.OPEN);
     assertThat(declined.url()).isEqualTo(open.url());
 
@@ -109,18 +109,18 @@ class StripeProviderTest {
 
   @Test
   void a_page_that_was_paid_meanwhile_is_not_closed_but_its_hold_can_be_released() throws Failure {
-    Statement open = provider.open(ORDER, "open");
+    ProviderStatus open = provider.open(ORDER, "open");
     ledger.pay("order-1");
 
     assertThat(failure(() -> provider.release(ORDER, open, "release/1")).isRefusal()).isTrue();
-    Statement held = provider.read(ORDER, open.checkoutId());
+    ProviderStatus held = provider.read(ORDER, open.checkoutId());
     assertThat(provider.release(ORDER, held, "release/2").stage()).isEqualTo(Stage.RELEASED);
     assertThat(ledger.payment("order-1").state()).isEqualTo(Payment.State.CANCELLED);
   }
 
   @Test
   void a_hold_lapses_after_seven_days_and_cannot_be_taken_then() throws Failure {
-    Statement held = held(ORDER);
+    ProviderStatus held = held(ORDER);
     ledger.skip(Duration.ofDays(7));
 
     assertThat(failure(() -> provider.take(ORDER, held, 100, "take")).isRefusal()).isTrue();
@@ -129,7 +129,7 @@ class StripeProviderTest {
 
   @Test
   void a_refund_whose_answer_was_lost_is_made_once() throws Failure {
-    Statement taken = taken(ORDER);
+    ProviderStatus taken = taken(ORDER);
     standIn.mishaps().next(Call.REFUND, Mishap.LOSE_ANSWER);
 
     assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 300), "k")).isRefusal())
@@ -140,7 +140,7 @@ class StripeProviderTest {
 
   @Test
   void a_stored_error_never_makes_a_refund_try_another_key() throws Failure {
-    Statement taken = taken(ORDER);
+    ProviderStatus taken = taken(ORDER);
     standIn.mishaps().next(Call.REFUND, Mishap.ERROR_AFTER);
 
     for (int tries = 0; tries < 3; tries++) {
@@ -161,7 +161,7 @@ class StripeProviderTest {
 
   @Test
   void a_call_that_timed_out_may_still_take_the_money() throws Failure {
-    Statement held = held(ORDER);
+    ProviderStatus held = held(ORDER);
     standIn.mishaps().next(Call.CAPTURE, Mishap.STALL);
     StripeProvider impatient = provider(standIn.key(), "c1", Duration.ofMillis(200));
 
@@ -226,7 +226,7 @@ class StripeProviderTest {
 
   @Test
   void refunds_of_the_dashboard_pending_ones_and_failed_ones_are_all_read() throws Failure {
-    Statement taken = taken(ORDER);
+    ProviderStatus taken = taken(ORDER);
     provider.refund(ORDER, taken, refund("r1", 100), "k1");
     ledger.failRefund("order-1");
     String theirs = ledger.refundInDashboard("order-1", 200).refunds().get(1).id();
@@ -244,7 +244,7 @@ class StripeProviderTest {
 
   @Test
   void more_refunds_than_a_charge_shows_are_listed() throws Failure {
-    Statement taken = taken(ORDER);
+    ProviderStatus taken = taken(ORDER);
     IntStream.rangeClosed(1, 12).forEach(pence -> ledger.refundInDashboard("order-1", pence));
 
     assertThat(provider.read(ORDER, taken.checkoutId()).refunds())
@@ -254,15 +254,15 @@ class StripeProviderTest {
 
   @Test
   void a_dispute_is_read_and_prevents_refunds_until_it_is_won() throws Failure {
-    Statement taken = taken(ORDER);
+    ProviderStatus taken = taken(ORDER);
     ledger.dispute("order-1");
 
     assertThat(provider.read(ORDER, taken.checkoutId()).dispute()).isEqualTo("needs_response");
     assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 1), "k1")).isRefusal())
         .isTrue();
-    assertThat(provider.list("acct_roma", Extract.Of.DISPUTES, 0, null).lines())
+    assertThat(provider.list("acct_roma", ProviderListPage.Kind.DISPUTES, 0, null).lines())
         .containsExactly(
-            new Extract.Line(
+            new ProviderListPage.Line(
                 "order-1", taken.paymentId(), Stage.TAKEN, 2_450, null, "needs_response"));
 
     ledger.closeDispute("order-1", true);
@@ -273,10 +273,10 @@ class StripeProviderTest {
   void lists_come_in_pages_and_leave_out_what_is_older_or_of_other_clusters() throws Failure {
     taken(checkout("old", "acct_roma", 500));
     ledger.skip(Duration.ofHours(1));
-    Statement taken = taken(ORDER);
+    ProviderStatus taken = taken(ORDER);
     provider.refund(ORDER, taken, refund("r1", 300), "k");
     List<String> expected = new ArrayList<>(List.of(taken.paymentId()));
-    for (int i = 0; i < Extract.LINES_MAX; i++) {
+    for (int i = 0; i < ProviderListPage.LINES_MAX; i++) {
       expected.add(0, ledger.duplicate("order-1").intentId());
     }
     held(checkout("elsewhere", "acct_other", 500));
@@ -285,18 +285,18 @@ class StripeProviderTest {
     ledger.pay("foreign");
 
     long since = NOW + 1_000;
-    Extract first = provider.list("acct_roma", Extract.Of.PAYMENTS, since, null);
-    Extract second = provider.list("acct_roma", Extract.Of.PAYMENTS, since, first.next());
+    ProviderListPage first = provider.list("acct_roma", ProviderListPage.Kind.PAYMENTS, since, null);
+    ProviderListPage second = provider.list("acct_roma", ProviderListPage.Kind.PAYMENTS, since, first.next());
 
     assertThat(first.lines())
-        .extracting(Extract.Line::paymentId)
+        .extracting(ProviderListPage.Line::paymentId)
         .isEqualTo(expected.subList(0, 99));
     assertThat(second.lines())
-        .extracting(Extract.Line::paymentId)
+        .extracting(ProviderListPage.Line::paymentId)
         .isEqualTo(expected.subList(99, 101));
     assertThat(second.next()).isNull();
-    assertThat(provider.list("acct_roma", Extract.Of.REFUNDS, since, null).lines())
-        .extracting(Extract.Line::orderId, line -> line.refund().id())
+    assertThat(provider.list("acct_roma", ProviderListPage.Kind.REFUNDS, since, null).lines())
+        .extracting(ProviderListPage.Line::orderId, line -> line.refund().id())
         .containsExactly(tuple("order-1", "r1"));
   }
 
@@ -304,13 +304,13 @@ class StripeProviderTest {
     return new StripeProvider(new StripeCredentials(key, standIn.url()), cluster, callMax);
   }
 
-  private Statement held(Checkout checkout) throws Failure {
+  private ProviderStatus held(Checkout checkout) throws Failure {
     String id = provider.open(checkout, checkout.orderId() + "/open").checkoutId();
     ledger.pay(id);
     return provider.read(checkout, id);
   }
 
-  private Statement taken(Checkout checkout) throws Failure {
+  private ProviderStatus taken(Checkout checkout) throws Failure {
     return provider.take(checkout, held(checkout), checkout.pence(), checkout.orderId() + "/take");
   }
 

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.City;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.KitchenEdit.MenuDish;
+import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ final class Country {
 
   record Account(String id, String name, Role role) {
     static Account named(String name, Role role) {
-      return new Account(CanonicalHash.accountId(hash(name)), name, role);
+      return new Account(DerivedIds.accountId(hash(name)), name, role);
     }
   }
 
@@ -98,11 +98,11 @@ final class Country {
 
   /** The call id that a front end gives to a step of this order, if the step is the key. */
   static Hash128 callId(String order, String step) {
-    return CanonicalHash.callId(guest(order), step);
+    return DerivedIds.callId(guest(order), step);
   }
 
   static String orderId(String order) {
-    return CanonicalHash.orderId(callId(order, "place"));
+    return DerivedIds.orderId(callId(order, "place"));
   }
 
   static Hash128 hash(String name) {
@@ -152,12 +152,12 @@ final class Country {
       List<String> allergens = List.of(one(DishDetails.ALLERGENS, dice));
       menu.add(
           new MenuDish(
-              CanonicalHash.dishId(hash("dish" + number + "/" + i)),
+              DerivedIds.dishId(hash("dish" + number + "/" + i)),
               new DishDetails(
                   "Mains", City.dish(dice), pence, List.of(), allergens, true, null, null, null)));
     }
     Account owner = Account.named("owner" + number, Role.RESTAURANT);
-    return new Restaurant(number, CanonicalHash.restaurantId(hash), town, owner, profile, menu);
+    return new Restaurant(number, DerivedIds.restaurantId(hash), town, owner, profile, menu);
   }
 
   private static QuotedLine line(MenuDish item, int quantity) {

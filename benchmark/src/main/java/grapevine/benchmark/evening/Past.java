@@ -8,15 +8,15 @@ import grapevine.benchmark.report.Figures;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.Actor;
@@ -27,7 +27,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -128,12 +128,12 @@ final class Past {
     String id = restaurant.id();
     signUp(restaurant.owner(), atMillis);
     List<DeliveryTerms.Band> bands = List.of(new DeliveryTerms.Band(0, Country.DELIVERY_FEE_PENCE));
-    write(Country.hash(id + "owner"), new GiveRestaurant(id, restaurant.owner().id()));
-    write(Country.hash(id), new KitchenEdit.SetProfile(id, restaurant.profile(), atMillis));
-    write(Country.hash(id + "menu"), new KitchenEdit.SetMenu(id, restaurant.menu(), atMillis));
+    write(Country.hash(id + "owner"), new SetRestaurantOwner(id, restaurant.owner().id()));
+    write(Country.hash(id), new RestaurantEdit.SetProfile(id, restaurant.profile(), atMillis));
+    write(Country.hash(id + "menu"), new RestaurantEdit.SetMenu(id, restaurant.menu(), atMillis));
     write(
-        Country.hash(id + "hours"), new KitchenEdit.SetHours(id, OpeningHours.always(), atMillis));
-    write(Country.hash(id + "terms"), new KitchenEdit.SetTerms(id, 0, bands, atMillis));
+        Country.hash(id + "hours"), new RestaurantEdit.SetHours(id, OpeningHours.always(), atMillis));
+    write(Country.hash(id + "terms"), new RestaurantEdit.SetTerms(id, 0, bands, atMillis));
   }
 
   private void order(String name, List<Step> steps, long placedAtMillis) throws IOException {
@@ -155,7 +155,7 @@ final class Past {
                     null,
                     atMillis);
           };
-      write(CanonicalHash.callId(guest, step.word), operation);
+      write(DerivedIds.callId(guest, step.word), operation);
       atMillis += STEP_MILLIS;
     }
   }
@@ -170,7 +170,7 @@ final class Past {
         atMillis,
         meal.restaurant().id(),
         profile.name(),
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         new Postcode(meal.postcode()),
         meal.lines(),
         subtotal,
@@ -183,7 +183,7 @@ final class Past {
         WholeOrder.DOOR,
         null,
         null,
-        new Timing(profile.preparationMinutes(), TRAVEL_MINUTES, null),
+        new OrderTiming(profile.preparationMinutes(), TRAVEL_MINUTES, null),
         level < FeatureLevel.SIXTH ? null : new Position(profile.latitude(), profile.longitude()),
         null,
         null,

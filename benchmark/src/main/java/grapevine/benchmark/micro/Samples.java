@@ -2,7 +2,7 @@ package grapevine.benchmark.micro;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
@@ -85,7 +85,7 @@ final class Samples {
                 PLACED_AT_MILLIS,
                 "r-durham-17",
                 "Framwellgate Pizza",
-                Service.DELIVERY,
+                FulfilmentType.DELIVERY,
                 Postcode.parse("DH1 3LE").orElseThrow(),
                 lines,
                 2_350,

@@ -3,7 +3,7 @@ package grapevine.client.admin;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.ErasureListFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -54,7 +54,7 @@ public final class ErasureListDownload {
     if (problems.size() == replicaManagers.size()) {
       return new Result(OptionalInt.empty(), problems);
     }
-    write(new ErasureListText(clusterId, list).bytes());
+    write(new ErasureListFormat(clusterId, list).bytes());
     return new Result(OptionalInt.of(list.entries().size()), problems);
   }
 
@@ -64,12 +64,12 @@ public final class ErasureListDownload {
       return ErasureList.EMPTY;
     }
     try {
-      ErasureListText text = ErasureListText.read(file);
+      ErasureListFormat text = ErasureListFormat.read(file);
       if (!text.clusterId().equals(clusterId)) {
         throw new IOException(file + " belongs to a different cluster, so it was not replaced");
       }
       return text.list();
-    } catch (ErasureListText.Refused e) {
+    } catch (ErasureListFormat.Refused e) {
       throw new IOException(file + " " + e.getMessage() + ", so it was not replaced", e);
     }
   }
@@ -88,7 +88,7 @@ public final class ErasureListDownload {
             });
       }
       try (InputStream body = connection.getInputStream()) {
-        ErasureListText text = ErasureListText.read(body);
+        ErasureListFormat text = ErasureListFormat.read(body);
         if (text.damage().isPresent()) {
           throw new IOException("its answer " + text.damage().get());
         }

@@ -10,7 +10,7 @@ import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
-import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.ErasureListFormat;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystemException;
@@ -100,7 +100,7 @@ final class BackupCommand extends CommandContext implements Callable<Integer> {
   private int fetchErasures(Screen screen, ClusterKey key) {
     Path list =
         Files.isDirectory(file)
-            ? file.resolve(ErasureListText.nameBesideBackups(key.clusterId()))
+            ? file.resolve(ErasureListFormat.nameBesideBackups(key.clusterId()))
             : file;
     try {
       Optional<Erasures> erasures = keepErasures(screen, list, key, candidates());
@@ -144,7 +144,7 @@ final class BackupCommand extends CommandContext implements Callable<Integer> {
   private Optional<Erasures> keepErasuresBeside(
       Screen screen, ClusterKey key, List<URI> candidates) {
     try {
-      Path list = file.resolveSibling(ErasureListText.nameBesideBackups(key.clusterId()));
+      Path list = file.resolveSibling(ErasureListFormat.nameBesideBackups(key.clusterId()));
       return keepErasures(screen, list, key, candidates);
     } catch (IOException e) {
       screen.notice(notKept(e));

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.client.text.RequestedTimeParser;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
@@ -66,7 +66,7 @@ final class BasketOptions {
     List<BasketLine> lines = items.stream().map(item -> noted(ItemArgument.parse(item))).toList();
     return new OrderRequest(
         restaurant.id(),
-        collection ? Service.COLLECTION : Service.DELIVERY,
+        collection ? FulfilmentType.COLLECTION : FulfilmentType.DELIVERY,
         postcode,
         lines,
         voucher,

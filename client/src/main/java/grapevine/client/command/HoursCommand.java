@@ -5,7 +5,7 @@ import grapevine.client.json.JsonCodec;
 import grapevine.client.text.AffectedOrdersText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.KitchenText.Hours;
-import grapevine.ordering.text.TypedHours;
+import grapevine.ordering.text.HoursParser;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -118,7 +118,7 @@ final class HoursCommand {
       Set<Integer> given,
       String typedDays,
       String typedSpans) {
-    SortedSet<Integer> which = UsageException.ifRefused(() -> TypedHours.days(typedDays));
+    SortedSet<Integer> which = UsageException.ifRefused(() -> HoursParser.days(typedDays));
     if (which.stream().anyMatch(day -> !given.add(day))) {
       throw wrong();
     }
@@ -128,17 +128,17 @@ final class HoursCommand {
   }
 
   private static List<List<String>> spans(String typed) {
-    return UsageException.ifRefused(() -> TypedHours.spans(typed));
+    return UsageException.ifRefused(() -> HoursParser.spans(typed));
   }
 
   /** A range like mon-thu if the days follow each other. */
   private static List<String> names(SortedSet<Integer> which) {
-    String first = TypedHours.DAYS.get(which.first());
-    String last = TypedHours.DAYS.get(which.last());
+    String first = HoursParser.DAYS.get(which.first());
+    String last = HoursParser.DAYS.get(which.last());
     boolean isRange = which.last() - which.first() + 1 == which.size();
     return isRange
         ? List.of(which.size() == 1 ? first : first + "-" + last)
-        : which.stream().map(TypedHours.DAYS::get).toList();
+        : which.stream().map(HoursParser.DAYS::get).toList();
   }
 
   private static RuntimeException wrong() {

@@ -11,7 +11,7 @@ import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.QuoteText;
 import grapevine.client.text.Screen;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class ReorderCommand extends ApiWrite implements Runnable {
           "some dishes are no longer on the menu; to order the rest, add --without-missing");
     }
     QuoteRequest earlier = basket.basket();
-    if (earlier.service() == Service.DELIVERY && !to.isComplete()) {
+    if (earlier.service() == FulfilmentType.DELIVERY && !to.isComplete()) {
       throw new UsageException("give --name and --line1 for the delivery");
     }
     OrderRequest again = Requests.checked(() -> again(earlier));

@@ -12,7 +12,7 @@ import grapevine.client.json.Quote;
 import grapevine.client.json.Restaurant;
 import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
@@ -294,7 +294,7 @@ public final class DemoScenario {
   private OrderRequest basket(String dishId, int quantity) {
     return new OrderRequest(
         restaurant.id(),
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         POSTCODE,
         List.of(new BasketLine(dishId, quantity, List.of())),
         null,

@@ -1,6 +1,6 @@
 package grapevine.client.dialogue;
 
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -72,7 +72,7 @@ record AddressStep(DialogueContext conversation) {
       value = value.equals("-") ? "" : value;
       if (value.isEmpty() && field.required()) {
         conversation.screen().line("Please fill this in.");
-      } else if (TypedText.length(value) > field.charsMax()) {
+      } else if (TextCleaner.length(value) > field.charsMax()) {
         conversation.screen().line("Please use at most " + field.charsMax() + " characters.");
       } else {
         field.set().accept(value);

@@ -2,7 +2,7 @@ package grapevine.client.dialogue;
 
 import grapevine.client.text.Screen;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -52,7 +52,7 @@ record BasketLines(DialogueContext conversation) {
   /** Sets the note of a line, or removes it. */
   void note(String line, String text) {
     OptionalInt index = index(line);
-    if (index.isEmpty() || TypedText.length(text) > Bounds.LINE_NOTE_CHARS) {
+    if (index.isEmpty() || TextCleaner.length(text) > Bounds.LINE_NOTE_CHARS) {
       conversation.say(
           "Type note, the number of a basket line and a short text: note 1 no onions.");
     } else {

@@ -5,7 +5,7 @@ import grapevine.client.json.Quote;
 import grapevine.client.json.Restaurant;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
@@ -98,7 +98,7 @@ final class OrderDraft {
   private OrderRequest request(DeliverTo deliverTo, Long expectedTotalPence) {
     return new OrderRequest(
         restaurant.id(),
-        collection ? Service.COLLECTION : Service.DELIVERY,
+        collection ? FulfilmentType.COLLECTION : FulfilmentType.DELIVERY,
         postcode,
         basket.stream().map(BasketEntry::line).toList(),
         voucher,

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.FrontEndFailover;
 import grapevine.api.internal.SessionFile;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
@@ -100,7 +100,7 @@ final class Customer {
   private static OrderRequest basketOf(String restaurantId, String postcode, BasketLine line) {
     return new OrderRequest(
         restaurantId,
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         postcode,
         List.of(line),
         null,

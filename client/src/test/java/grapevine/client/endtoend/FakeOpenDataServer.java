@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.replica.provider.Example;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
@@ -55,13 +55,13 @@ final class FakeOpenDataServer implements AutoCloseable {
         });
     server.start();
     // The first call loads many classes at both ends. A replica manager gives it only two seconds.
-    try (Providers first = new Providers(settings("rm0", ProviderMode.AUTO), Clock.systemUTC())) {
+    try (Providers first = new Providers(settings("rm0", OpenDataMode.AUTO), Clock.systemUTC())) {
       first.postcodes().resolve(Postcode.parse("DH1 3LE").orElseThrow());
     }
     asked.clear();
   }
 
-  ProviderSettings settings(String replica, ProviderMode mode) {
+  ProviderSettings settings(String replica, OpenDataMode mode) {
     URI url = server.url("/").uri();
     return new ProviderSettings(
         mode, url, url.resolve(MAP), url, Optional.of(replica + "@example.org"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Files;
@@ -72,7 +72,7 @@ class OnboardingTest {
     OrderRequest basket =
         new OrderRequest(
             id,
-            Service.COLLECTION,
+            FulfilmentType.COLLECTION,
             null,
             List.of(new BasketLine("margherita", 1, List.of("size-14-inch", "extras-walnuts"))),
             null,

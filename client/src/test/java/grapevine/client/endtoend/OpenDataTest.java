@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.CheckedHttp.CheckedResponse;
 import grapevine.client.endtoend.FakeOpenDataServer.Behaviour;
 import grapevine.ordering.orders.OrderRequest;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +111,7 @@ class OpenDataTest {
   void live_mode_shows_no_samples() throws Exception {
     try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster =
-            new RunningCluster(folder, 1, 1, name -> hosts.settings(name, ProviderMode.LIVE))) {
+            new RunningCluster(folder, 1, 1, name -> hosts.settings(name, OpenDataMode.LIVE))) {
       String frontEnd = cluster.frontEnd(1);
       CountDownLatch map = hosts.holdMap();
       JsonNode empty = awaitPage(frontEnd);
@@ -125,7 +125,7 @@ class OpenDataTest {
   }
 
   private RunningCluster cluster(FakeOpenDataServer hosts) throws Exception {
-    return new RunningCluster(folder, 3, 2, name -> hosts.settings(name, ProviderMode.AUTO));
+    return new RunningCluster(folder, 3, 2, name -> hosts.settings(name, OpenDataMode.AUTO));
   }
 
   private CheckedResponse search(String frontEnd, String postcode) {

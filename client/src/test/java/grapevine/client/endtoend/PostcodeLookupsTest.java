@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.client.endtoend.CheckedHttp.CheckedResponse;
 import grapevine.client.endtoend.FakeOpenDataServer.Behaviour;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class PostcodeLookupsTest {
       throws Exception {
     try (FakeOpenDataServer hosts = new FakeOpenDataServer();
         RunningCluster cluster =
-            new RunningCluster(folder, 1, 1, name -> hosts.settings(name, ProviderMode.OFFLINE))) {
+            new RunningCluster(folder, 1, 1, name -> hosts.settings(name, OpenDataMode.OFFLINE))) {
       api = cluster.frontEnd(1) + "/v1";
       hosts.place(TWO_KM_AWAY, 54.785);
       hosts.place(TEN_KM_AWAY, 54.857);

@@ -9,7 +9,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.database.ClusterRestore;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,8 +87,8 @@ class ReleasedErasureTest {
     ErasureList list =
         new ErasureList(
             List.of(
-                new ErasureList.Entry("e-1", 1, Scope.ofAccount(ann)),
-                new ErasureList.Entry("e-2", 2, Scope.ofGuest(guest))));
+                new ErasureList.Entry("e-1", 1, ErasureScope.ofAccount(ann)),
+                new ErasureList.Entry("e-2", 2, ErasureScope.ofGuest(guest))));
     Path restored = Files.createDirectory(folder.resolve("restored"));
     ClusterRestore cluster = ClusterRestore.prepare(backup, restored.resolve("prepared.db"), list);
     cluster.plant(restored.resolve("rm1"), new MemberId("rm1", 77));

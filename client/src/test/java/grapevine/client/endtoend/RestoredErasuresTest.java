@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.ClientFixture;
 import grapevine.common.ByteSearch;
 import grapevine.database.ClusterRestore;
-import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.protocol.MemberId;
 import grapevine.replica.erasure.ErasureListFinder;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class RestoredErasuresTest {
   private static final String[] ERASED = {"Zyxwv Erased", "07700900111"};
   private static final String[] KEPT = {"Qponm Kept", "07700900222"};
   private static final String LIST =
-      ErasureListText.nameBesideBackups(RunningCluster.KEY.clusterId());
+      ErasureListFormat.nameBesideBackups(RunningCluster.KEY.clusterId());
 
   @TempDir private Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
@@ -51,7 +51,7 @@ class RestoredErasuresTest {
       erasure = asked.path("id").asText();
       leaving.awaitErasure(asked);
       for (String member : List.of("rm1", "rm2", "rm3")) {
-        assertThat(old.resolve(member).resolve(ErasureListText.NAME)).content().contains(erasure);
+        assertThat(old.resolve(member).resolve(ErasureListFormat.NAME)).content().contains(erasure);
       }
       cluster.close("rm1");
       assertThat(backUp(cluster, backups.toString(), "--erasures-only")).as(client.err).isZero();
@@ -75,7 +75,7 @@ class RestoredErasuresTest {
       await()
           .untilAsserted(
               () ->
-                  assertThat(next.resolve("rm1").resolve(ErasureListText.NAME))
+                  assertThat(next.resolve("rm1").resolve(ErasureListFormat.NAME))
                       .hasSameTextualContentAs(backups.resolve(LIST)));
     }
     assertThat(ByteSearch.filesWith(next, ERASED)).isEmpty();

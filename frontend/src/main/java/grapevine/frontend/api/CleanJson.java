@@ -5,13 +5,13 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import grapevine.common.Json;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Set;
 
 /**
- * Copies a JSON body with {@link TypedText clean} strings, because JSON escapes can produce control
+ * Copies a JSON body with {@link TextCleaner clean} strings, because JSON escapes can produce control
  * characters and halves of surrogate pairs. So every text of every request is clean.
  */
 final class CleanJson {
@@ -48,7 +48,7 @@ final class CleanJson {
     switch (token) {
       case FIELD_NAME -> {
         String name = parser.currentName();
-        if (!name.equals(TypedText.line(name))) {
+        if (!name.equals(TextCleaner.line(name))) {
           throw malformed("A field name has control or broken characters.");
         }
         generator.writeFieldName(name);
@@ -56,8 +56,8 @@ final class CleanJson {
       case VALUE_STRING ->
           generator.writeString(
               isOfLines(parser.currentName())
-                  ? TypedText.lines(parser.getText())
-                  : TypedText.line(parser.getText()));
+                  ? TextCleaner.lines(parser.getText())
+                  : TextCleaner.line(parser.getText()));
       // As text, because a number that is too large is refused later, with its pointer.
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> generator.writeNumber(parser.getText());
       default -> generator.copyCurrentEvent(parser);

@@ -13,7 +13,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.watch.WatchedOrders;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
@@ -113,19 +113,19 @@ public final class ClusterCall {
 
   /** The call id for this idempotency key. It is the same for every retry. */
   public Hash128 callId() {
-    return CanonicalHash.callId(customer.namespace(), key.orElseThrow().text());
+    return DerivedIds.callId(customer.namespace(), key.orElseThrow().text());
   }
 
   /** The call id of another update that the same request makes. */
   public Hash128 callIdOfStep(String name) {
-    return CanonicalHash.callId(customer.namespace(), key.orElseThrow().step(name).text());
+    return DerivedIds.callId(customer.namespace(), key.orElseThrow().step(name).text());
   }
 
   /**
    * @param body the parsed body; a retry must have an equal one
    */
   public Hash128 requestHash(Object body) {
-    return CanonicalHash.requestHash(request.path(), Json.bytes(body));
+    return DerivedIds.requestHash(request.path(), Json.bytes(body));
   }
 
   /**

@@ -3,8 +3,8 @@ package grapevine.frontend.api;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.text.TextCleaner;
 
 /** Reads the id in a path. It refuses a malformed one as unknown, without asking the cluster. */
 public final class PathIds {
@@ -15,7 +15,7 @@ public final class PathIds {
   }
 
   public static String order(String id) {
-    if (CanonicalHash.parseOrderId(id).isEmpty()) {
+    if (DerivedIds.parseOrderId(id).isEmpty()) {
       throw ProblemCode.ORDER_UNKNOWN.refused();
     }
     return id;
@@ -26,7 +26,7 @@ public final class PathIds {
   }
 
   public static String restaurant(String id) {
-    if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TypedText.line(id))) {
+    if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TextCleaner.line(id))) {
       throw ProblemCode.RESTAURANT_UNKNOWN.refused();
     }
     return id;

@@ -7,11 +7,11 @@ import grapevine.frontend.http.Failures;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.RequestRefused;
-import grapevine.ordering.Deeds;
+import grapevine.ordering.AuditedActions;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.office.NoteExport;
-import grapevine.ordering.office.Recorded;
+import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.AuditedOperation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +27,8 @@ public final class SpecialRights {
   /** The operation as it is sent. Below feature level 6 there is no record (R26). */
   static Operation recorded(ClusterCall call, Hash128 callId, Operation operation) {
     boolean isOperator = call.hasShownCredential() || call.viewer().is(Role.OPERATOR);
-    return call.level() >= FeatureLevel.SIXTH && Deeds.isSpecial(operation, isOperator)
-        ? new Recorded(callId.hex(), by(call), call.nowMillis(), operation)
+    return call.level() >= FeatureLevel.SIXTH && AuditedActions.isSpecial(operation, isOperator)
+        ? new AuditedOperation(callId.hex(), by(call), call.nowMillis(), operation)
         : operation;
   }
 
@@ -45,7 +45,7 @@ public final class SpecialRights {
     List<Object> parts =
         Arrays.asList(by(call), accountId, orderId, TimeUnit.MILLISECONDS.toMinutes(now));
     Hash128 id = Hash128.of("grapevine/export/1", Json.bytes(parts));
-    return call.force(id, id, new NoteExport(id.hex(), by(call), now, accountId, orderId))
+    return call.force(id, id, new RecordDataExport(id.hex(), by(call), now, accountId, orderId))
         .exceptionally(SpecialRights::refuseRead)
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }

@@ -1,6 +1,6 @@
 package grapevine.frontend.http;
 
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class QueryParameters {
   /** The same, but refuses a value with more characters, as people count them. */
   public Optional<String> text(String name, int charsMax) {
     Optional<String> text = text(name);
-    if (text.filter(sent -> TypedText.length(sent) > charsMax).isPresent()) {
+    if (text.filter(sent -> TextCleaner.length(sent) > charsMax).isPresent()) {
       throw refusal(name + " has at most " + charsMax + " characters.");
     }
     return text;
@@ -71,7 +71,7 @@ public final class QueryParameters {
   }
 
   private static String clean(String name, String sent) {
-    String value = TypedText.line(sent);
+    String value = TextCleaner.line(sent);
     if (value.length() > CHARS_MAX) {
       throw refusal(name + " must have at most " + CHARS_MAX + " characters.");
     }

@@ -19,7 +19,7 @@ final class Item {
   /**
    * @param json shared with the other lists that have this version
    */
-  Item(WatchResult.Body body, int durability, byte[] json) {
+  Item(WatchResult.OrderBody body, int durability, byte[] json) {
     this.id = body.order().id();
     this.version = body.version();
     this.hash = Payload.of(json).fingerprint(0);

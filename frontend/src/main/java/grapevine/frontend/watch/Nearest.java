@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Watched;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class Nearest {
   private record Near(long rank, Item offer, int metres) {
     /** Equal ranks are decided as replica managers do for a page. */
     CallId order() {
-      return CanonicalHash.callIdOf(offer.id()).orElseThrow();
+      return DerivedIds.callIdOf(offer.id()).orElseThrow();
     }
   }
 
@@ -30,7 +30,7 @@ final class Nearest {
   static Snapshot of(Watch watch, List<Snapshot> parts) {
     List<Place> places = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
-      Watched.OffersIn part = (Watched.OffersIn) watch.things().get(i);
+      WatchTarget.AreaOffers part = (WatchTarget.AreaOffers) watch.things().get(i);
       parts
           .get(i)
           .byPickUp()

@@ -6,7 +6,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
 import grapevine.ordering.WatchResult;
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -14,7 +14,7 @@ import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderPermissions;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -49,7 +49,7 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
    *
    * @param bodies of the orders that were not known, and perhaps of others, by their versions
    */
-  record Seen(WatchResult sight, Map<Long, WatchResult.Body> bodies, Token token, int durability) {}
+  record Seen(WatchResult sight, Map<Long, WatchResult.OrderBody> bodies, Token token, int durability) {}
 
   /** The cluster has not answered. */
   static final class Failed extends RuntimeException {
@@ -77,7 +77,7 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
   }
 
   /** Reads the first of these things, at least one. */
-  CompletableFuture<List<Seen>> read(List<ReadWatched.Asked> asked, Optional<Token> token) {
+  CompletableFuture<List<Seen>> read(List<ReadWatched.TargetRequest> asked, Optional<Token> token) {
     if (isBatched()) {
       return cluster
           .query(token, Payload.of(Json.bytes(new ReadWatched(asked, nowMillis.getAsLong()))))
@@ -92,14 +92,14 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
   private static List<Seen> batch(Completion completion) {
     Answered answered = answered(completion);
     ReadWatched.FoundWatched found = (ReadWatched.FoundWatched) answerIn(answered);
-    Map<Long, WatchResult.Body> bodies = new HashMap<>();
+    Map<Long, WatchResult.OrderBody> bodies = new HashMap<>();
     found.bodies().forEach(body -> bodies.put(body.version(), body));
     return found.sights().stream()
         .map(sight -> new Seen(sight, bodies, answered.token(), answered.durability()))
         .toList();
   }
 
-  private CompletableFuture<Seen> alone(Watched thing, Optional<Token> token) {
+  private CompletableFuture<Seen> alone(WatchTarget thing, Optional<Token> token) {
     return ask(queryFor(thing), token)
         .thenCompose(
             answered -> {
@@ -108,19 +108,19 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
                 Order order = found.order();
                 OrderPage page = new OrderPage(List.of(order), null);
                 return owner(order.restaurantId(), answered)
-                    .thenApply(owner -> OrderRights.of(order, owner, found.customerId(), false))
-                    .thenApply(rights -> seen(page, WatchResult.Parties.of(rights), answered));
+                    .thenApply(owner -> OrderPermissions.of(order, owner, found.customerId(), false))
+                    .thenApply(rights -> seen(page, WatchResult.AllowedViewers.of(rights), answered));
               }
               if (answer instanceof OrderQuery.FoundOrders found
-                  && thing instanceof Watched.Board of) {
+                  && thing instanceof WatchTarget.KitchenBoard of) {
                 // At level 1 there are no orders for later, and the query asks for the open
                 // ones.
                 boolean isNone =
-                    of.status() == Watched.Status.LATER
+                    of.status() == WatchTarget.Status.LATER
                         && level.getAsInt() < FeatureLevel.ABOVE_FIRST;
                 OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
                 return owner(of.restaurantId(), answered)
-                    .thenApply(owner -> new WatchResult.Parties(of.restaurantId(), owner, null))
+                    .thenApply(owner -> new WatchResult.AllowedViewers(of.restaurantId(), owner, null))
                     .thenApply(parties -> seen(page, parties, answered));
               }
               return CompletableFuture.completedFuture(
@@ -130,23 +130,23 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
             });
   }
 
-  private Query<?> queryFor(Watched thing) {
+  private Query<?> queryFor(WatchTarget thing) {
     long now = nowMillis.getAsLong();
-    if (thing instanceof Watched.OneOrder one) {
+    if (thing instanceof WatchTarget.OneOrder one) {
       return new OrderQuery.GetOrder(one.orderId(), ANYBODY);
     }
-    if (thing instanceof Watched.Board board) {
+    if (thing instanceof WatchTarget.KitchenBoard board) {
       int limit = Math.min(board.limit(), Query.MAX_LIMIT);
-      return new Watched.Board(board.restaurantId(), board.status(), limit)
+      return new WatchTarget.KitchenBoard(board.restaurantId(), board.status(), limit)
           .query(ANYBODY, null, now, level.getAsInt());
     }
-    if (thing instanceof Watched.Offers offers) {
+    if (thing instanceof WatchTarget.Offers offers) {
       return new DeliveryQuery.ListOffers(null, offers.limit(), null, now);
     }
-    return thing instanceof Watched.Claimed claimed
+    return thing instanceof WatchTarget.ClaimedDeliveries claimed
         ? new DeliveryQuery.ListClaimed(
             claimed.courier(), Math.min(claimed.limit(), Query.MAX_LIMIT), null)
-        : ((Watched.AnswerTo) thing).query();
+        : ((WatchTarget.QueryTarget) thing).query();
   }
 
   private CompletableFuture<String> owner(String restaurantId, Answered after) {
@@ -154,11 +154,11 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
         .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId());
   }
 
-  private static Seen seen(OrderPage page, WatchResult.Parties parties, Answered answered) {
-    Map<Long, WatchResult.Body> bodies = new LinkedHashMap<>();
+  private static Seen seen(OrderPage page, WatchResult.AllowedViewers parties, Answered answered) {
+    Map<Long, WatchResult.OrderBody> bodies = new LinkedHashMap<>();
     for (Order order : page.items()) {
       long version = Payload.of(Json.bytes(order)).fingerprint(0);
-      bodies.put(version, new WatchResult.Body(version, order, null, null));
+      bodies.put(version, new WatchResult.OrderBody(version, order, null, null));
     }
     WatchResult sight =
         new WatchResult(List.copyOf(bodies.keySet()), page.nextCursor(), false, parties, null);

@@ -1,9 +1,9 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.WatchResult;
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderView;
@@ -95,10 +95,10 @@ final class Rounds {
   }
 
   CompletableFuture<List<Reads.Seen>> read(Round round) {
-    List<ReadWatched.Asked> asked = new ArrayList<>();
+    List<ReadWatched.TargetRequest> asked = new ArrayList<>();
     for (Subscriptions.Reading reading : round.readings) {
       List<Long> known = List.copyOf(reading.known().keySet());
-      asked.add(new ReadWatched.Asked(reading.subscription().thing(), known));
+      asked.add(new ReadWatched.TargetRequest(reading.subscription().thing(), known));
     }
     return reads.read(asked, round.token);
   }
@@ -172,7 +172,7 @@ final class Rounds {
     for (Long version : seen.sight().versions()) {
       Item item = reading.known().get(version);
       if (item == null) {
-        WatchResult.Body body = seen.bodies().get(version);
+        WatchResult.OrderBody body = seen.bodies().get(version);
         OrderView view = subscription.thing().view();
         Order shown = view.show(body.order());
         // Views that hide nothing of this order share one rendering.
@@ -197,13 +197,13 @@ final class Rounds {
   }
 
   /** Listens to what only a read tells: whose restaurant it is, and before level 6 which orders. */
-  private void listen(Subscription subscription, List<Item> items, WatchResult.Parties parties) {
+  private void listen(Subscription subscription, List<Item> items, WatchResult.AllowedViewers parties) {
     List<Long> keys = new ArrayList<>(subscription.thing().keys());
     if (parties != null) {
-      keys.add(Subjects.ofFact(AccountFacts.ownerKey(parties.restaurantId())).high());
+      keys.add(IndexKeys.ofFact(AccountFacts.ownerKey(parties.restaurantId())).high());
     }
     if (!reads.isBatched()) {
-      items.forEach(item -> keys.addAll(new Watched.OneOrder(item.id()).keys()));
+      items.forEach(item -> keys.addAll(new WatchTarget.OneOrder(item.id()).keys()));
     }
     boolean isAnyNew = !subscription.keys().containsAll(keys);
     subscriptions.listen(subscription, keys);

@@ -19,7 +19,7 @@ final class Snapshot {
   private final List<Item> items;
   private final String nextCursor;
   private final boolean hasMore;
-  private final WatchResult.Parties parties;
+  private final WatchResult.AllowedViewers parties;
   private final Answer answer;
   private byte[] page;
   private long itemBytes = -1;
@@ -51,7 +51,7 @@ final class Snapshot {
   }
 
   /** As in {@link WatchResult}. */
-  WatchResult.Parties parties() {
+  WatchResult.AllowedViewers parties() {
     return parties;
   }
 

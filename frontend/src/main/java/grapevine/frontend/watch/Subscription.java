@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.WatchResult;
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class Subscription {
   /** For streams that send the whole page each time. */
   private static final long PAGE_PACE_NANOS = 250_000_000;
 
-  private final Watched thing;
+  private final WatchTarget thing;
   private final Set<Watcher> watchers = new LinkedHashSet<>();
   private List<Long> keys = List.of();
   private Snapshot snapshot;
@@ -48,13 +48,13 @@ final class Subscription {
     }
   }
 
-  Subscription(Watched thing, long nowNanos) {
+  Subscription(WatchTarget thing, long nowNanos) {
     this.thing = thing;
     this.pausedUntilNanos = nowNanos;
     this.checkedNanos = nowNanos;
   }
 
-  Watched thing() {
+  WatchTarget thing() {
     return thing;
   }
 
@@ -190,11 +190,11 @@ final class Subscription {
   }
 
   boolean isOpenBoard() {
-    return thing instanceof Watched.Board board && board.status() != Watched.Status.ALL;
+    return thing instanceof WatchTarget.KitchenBoard board && board.status() != WatchTarget.Status.ALL;
   }
 
   boolean isOffers() {
-    return thing instanceof Watched.Offers || thing instanceof Watched.OffersIn;
+    return thing instanceof WatchTarget.Offers || thing instanceof WatchTarget.AreaOffers;
   }
 
   private boolean needsJson() {

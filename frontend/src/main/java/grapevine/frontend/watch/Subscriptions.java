@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.common.link.LinkMessage;
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,7 +23,7 @@ final class Subscriptions {
   private static final int OTHERS_MAX = 200;
   private static final int CHECKS_MAX = 100;
 
-  private final Map<Watched, Subscription> byThing = new LinkedHashMap<>();
+  private final Map<WatchTarget, Subscription> byThing = new LinkedHashMap<>();
   private final Map<Long, Set<Subscription>> byKey = new ConcurrentHashMap<>();
   private final Set<Subscription> cells = new LinkedHashSet<>();
 
@@ -37,7 +37,7 @@ final class Subscriptions {
   record Reading(Subscription subscription, Map<Long, Item> known) {}
 
   void add(Watcher watcher, long nowNanos) {
-    for (Watched thing : watcher.watch().things()) {
+    for (WatchTarget thing : watcher.watch().things()) {
       Subscription subscription = byThing.get(thing);
       if (subscription == null) {
         subscription = new Subscription(thing, nowNanos);
@@ -45,7 +45,7 @@ final class Subscriptions {
         listen(subscription, thing.keys());
         await(subscription, watcher.stream().seen());
       }
-      if (thing instanceof Watched.OffersIn) {
+      if (thing instanceof WatchTarget.AreaOffers) {
         cells.add(subscription);
       }
       subscription.watchers().add(watcher);
@@ -169,7 +169,7 @@ final class Subscriptions {
   }
 
   private Set<Subscription> queueOf(Subscription subscription) {
-    Watched thing = subscription.thing();
-    return thing instanceof Watched.Board || thing instanceof Watched.AnswerTo ? urgent : changed;
+    WatchTarget thing = subscription.thing();
+    return thing instanceof WatchTarget.KitchenBoard || thing instanceof WatchTarget.QueryTarget ? urgent : changed;
   }
 }

@@ -1,8 +1,8 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.Query;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Watched;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
@@ -17,7 +17,7 @@ import java.util.List;
  * @param things one; or the parts of the area
  * @param area null unless this is a courier's list of the nearest offers
  */
-public record Watch(Form form, String name, List<Watched> things, OfferArea area) {
+public record Watch(Form form, String name, List<WatchTarget> things, OfferArea area) {
   /** The most offers that a courier is shown. */
   public static final int OFFERS_MAX = 50;
 
@@ -34,11 +34,11 @@ public record Watch(Form form, String name, List<Watched> things, OfferArea area
     things = List.copyOf(things);
   }
 
-  public static Watch whole(String event, Watched thing) {
+  public static Watch whole(String event, WatchTarget thing) {
     return new Watch(Form.WHOLE, event, List.of(thing), null);
   }
 
-  public static Watch changes(String name, Watched thing) {
+  public static Watch changes(String name, WatchTarget thing) {
     return new Watch(Form.CHANGES, name, List.of(thing), null);
   }
 
@@ -50,9 +50,9 @@ public record Watch(Form form, String name, List<Watched> things, OfferArea area
     List<Long> keys =
         List.of(
             Session.endCallId(session.id()).high(),
-            Subjects.ofFact(AccountFacts.accountKey(session.accountId())).high(),
-            Subjects.ofFact(SettingsFact.KEY).high());
+            IndexKeys.ofFact(AccountFacts.accountKey(session.accountId())).high(),
+            IndexKeys.ofFact(SettingsFact.KEY).high());
     Query<?> query = new AccountQuery.GetSession(session);
-    return new Watch(Form.SESSION, "", List.of(new Watched.AnswerTo(query, keys)), null);
+    return new Watch(Form.SESSION, "", List.of(new WatchTarget.QueryTarget(query, keys)), null);
   }
 }

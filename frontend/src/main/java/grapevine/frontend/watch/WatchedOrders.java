@@ -5,7 +5,7 @@ import grapevine.ordering.WatchResult;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderPermissions;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.Token;
 import java.util.Map;
@@ -26,13 +26,13 @@ public final class WatchedOrders {
    */
   public record Found(OrderQuery.FoundOrder answer, Token readAt, int durability) {}
 
-  private record Read(WatchResult.Body body, int durability, Subscription list) {}
+  private record Read(WatchResult.OrderBody body, int durability, Subscription list) {}
 
   private final Map<String, Read> reads = LruMaps.map(ORDERS_MAX);
   private final Map<String, Token> writes = LruMaps.map(ORDERS_MAX);
 
   /** Replica managers name the customer only from feature level 7 on. */
-  void read(WatchResult.Body body, int durability, Subscription list) {
+  void read(WatchResult.OrderBody body, int durability, Subscription list) {
     if (body.customer() != null) {
       reads.put(body.order().id(), new Read(body, durability, list));
     }
@@ -55,8 +55,8 @@ public final class WatchedOrders {
     }
     Order order = read.body.order();
     WatchResult.Customer customer = read.body.customer();
-    OrderRights rights =
-        OrderRights.of(
+    OrderPermissions rights =
+        OrderPermissions.of(
             order, list.snapshot().parties().owner(), customer.id(), customer.byAccount());
     // Clients see the exact status of an open order.
     OrderStatus status = OrderStatus.valueOf(order.status());

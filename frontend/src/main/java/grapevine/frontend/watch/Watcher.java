@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.Token;
@@ -129,6 +129,6 @@ final class Watcher {
   }
 
   private boolean isOneOrder() {
-    return watch.things().get(0) instanceof Watched.OneOrder;
+    return watch.things().get(0) instanceof WatchTarget.OneOrder;
   }
 }

@@ -21,14 +21,14 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.PostMessage;
@@ -36,17 +36,17 @@ import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.Performer;
-import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -85,13 +85,13 @@ public final class FakeCluster implements ReplicaCluster {
   private static final PasswordHash HASH = hashOf(PASSWORD);
 
   /** The way of a delivery from the kitchen to the door. */
-  private static final List<OrderMove> DELIVERY =
+  private static final List<OrderTransition> DELIVERY =
       List.of(
-          OrderMove.RESTAURANT_ACCEPTS,
-          OrderMove.KITCHEN_STARTS,
-          OrderMove.KITCHEN_IS_DONE,
-          OrderMove.COURIER_PICKS_UP,
-          OrderMove.COURIER_DELIVERS);
+          OrderTransition.RESTAURANT_ACCEPTS,
+          OrderTransition.KITCHEN_STARTS,
+          OrderTransition.KITCHEN_IS_DONE,
+          OrderTransition.COURIER_PICKS_UP,
+          OrderTransition.COURIER_DELIVERS);
 
   private final SharedState state = new SharedState();
   private final LongSupplier nowMillis;
@@ -328,7 +328,7 @@ public final class FakeCluster implements ReplicaCluster {
   /** Changes the price of the dish, as the restaurant's owner would. */
   public void setPrice(long pence) {
     state.make(
-        new KitchenEdit.EditDish(
+        new RestaurantEdit.EditDish(
             RESTAURANT, ITEM, SmallCatalogue.dishFor(pence), nowMillis.getAsLong()));
   }
 
@@ -340,7 +340,7 @@ public final class FakeCluster implements ReplicaCluster {
   /** Closes the restaurant for a day. */
   public void stopServing() {
     long now = nowMillis.getAsLong();
-    state.make(new KitchenEdit.SetPause(RESTAURANT, now + TimeUnit.DAYS.toMillis(1), now));
+    state.make(new RestaurantEdit.SetPause(RESTAURANT, now + TimeUnit.DAYS.toMillis(1), now));
   }
 
   /**
@@ -358,7 +358,7 @@ public final class FakeCluster implements ReplicaCluster {
     OrderQuery.FoundOrder order =
         (OrderQuery.FoundOrder) state.answer(new OrderQuery.GetOrder(orderId, operator));
     OrderStatus reached = order.exactStatus();
-    for (OrderMove move : DELIVERY) {
+    for (OrderTransition move : DELIVERY) {
       if (move.from().contains(reached) && move.to().compareTo(status) <= 0) {
         state.make(
             new OrderCommand(
@@ -440,7 +440,7 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Makes an existing account the restaurant's owner. */
   public void give(String restaurantId, String accountId) {
-    force(new GiveRestaurant(restaurantId, accountId));
+    force(new SetRestaurantOwner(restaurantId, accountId));
   }
 
   /** Lets a courier claim a delivery. */
@@ -456,7 +456,7 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Agrees on the highest level as a cluster does that has no data yet. */
   public void beginEmpty() {
-    force(RaiseLevel.ofNewCluster(FeatureLevel.KNOWN, isDemo));
+    force(RaiseFeatureLevel.ofNewCluster(FeatureLevel.KNOWN, isDemo));
   }
 
   /** Makes a causal update with a call id that others know. */
@@ -476,7 +476,7 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Lets the replica managers agree on the highest level, as after an upgrade. */
   public void raiseLevel() {
-    force(new RaiseLevel(FeatureLevel.KNOWN));
+    force(new RaiseFeatureLevel(FeatureLevel.KNOWN));
   }
 
   /** Decides a forced update as if it came from another front end. It must succeed. */
@@ -502,18 +502,18 @@ public final class FakeCluster implements ReplicaCluster {
   }
 
   /** An outbox with these performers. It works only when the test runs it. */
-  public FakeOutbox outbox(Map<Task.Kind, Performer> performers) {
+  public FakeOutbox outbox(Map<Task.Kind, ActionPerformer> performers) {
     return outbox(performers, FakeOutbox.AT_ONCE);
   }
 
-  public FakeOutbox outbox(Map<Task.Kind, Performer> performers, OutboxSettings settings) {
-    return new FakeOutbox(state, new Performers(performers), nowMillis, settings);
+  public FakeOutbox outbox(Map<Task.Kind, ActionPerformer> performers, OutboxSettings settings) {
+    return new FakeOutbox(state, new ActionPerformers(performers), nowMillis, settings);
   }
 
   /** Connects a provider that knows only this postcode, and takes some time to tell it. */
   public void askProvider(String postcode) {
     state.askProvider(
-        new ProviderFact.PostcodeResolved(
+        new OpenDataUpdate.PostcodeResolved(
             new Postcode(postcode),
             true,
             60.155,

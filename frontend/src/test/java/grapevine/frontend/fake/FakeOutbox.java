@@ -1,9 +1,9 @@
 package grapevine.frontend.fake;
 
 import grapevine.common.Json;
-import grapevine.ordering.Causes;
+import grapevine.ordering.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Outbox;
@@ -11,7 +11,7 @@ import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxReader;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
@@ -30,18 +30,18 @@ public final class FakeOutbox {
       new OutboxSettings(60_000, 2_000, 3_000, 1_000, 3_000, 0, 0, 16, 96);
 
   private final SharedState state;
-  private final Performers performers;
+  private final ActionPerformers performers;
   private final LongSupplier nowMillis;
   private final Outbox outbox;
   private final OutboxReader reader;
 
   FakeOutbox(
-      SharedState state, Performers performers, LongSupplier nowMillis, OutboxSettings settings) {
+      SharedState state, ActionPerformers performers, LongSupplier nowMillis, OutboxSettings settings) {
     this.state = state;
     this.performers = performers;
     this.nowMillis = nowMillis;
     this.outbox = new Outbox(ME, state.forced(), performers.kinds(), settings);
-    this.reader = new OutboxReader(outbox, Causes.ALL);
+    this.reader = new OutboxReader(outbox, OutboxTriggers.ALL);
   }
 
   /** Proposes and performs until nothing more is due. Returns the tries that it has made. */
@@ -82,7 +82,7 @@ public final class FakeOutbox {
   }
 
   /** What performers read. */
-  public CommittedStates states() {
+  public CommittedStateSource states() {
     return state;
   }
 

@@ -5,14 +5,14 @@ import static grapevine.frontend.fake.Shop.done;
 import grapevine.frontend.http.Access;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.Reconciler;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.stripe.StripeEvents;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -33,7 +33,7 @@ public final class OnlinePayments {
       new Access(Optional.empty(), List.of(), false, new StripeEvents(List.of(SECRET)));
 
   private final RunningFrontEnd frontEnd;
-  private final ProviderInMemory provider;
+  private final InMemoryPaymentProvider provider;
   private final FakeOutbox outbox;
 
   public OnlinePayments(RunningFrontEnd frontEnd) {
@@ -45,7 +45,7 @@ public final class OnlinePayments {
    */
   public OnlinePayments(RunningFrontEnd frontEnd, UnaryOperator<PaymentProvider> between) {
     this.frontEnd = frontEnd;
-    provider = new ProviderInMemory(frontEnd::nowMillis);
+    provider = new InMemoryPaymentProvider(frontEnd::nowMillis);
     frontEnd.cluster().raiseLevel();
     frontEnd.cluster().force(new ChangeSettings(null, null, null, null, true, null, null, null));
     PaymentProvider called = between.apply(provider);
@@ -65,7 +65,7 @@ public final class OnlinePayments {
     return Basket.order("\"paymentMethod\":\"" + method + "\"");
   }
 
-  public ProviderInMemory provider() {
+  public InMemoryPaymentProvider provider() {
     return provider;
   }
 
@@ -91,11 +91,11 @@ public final class OnlinePayments {
 
   /** Lets the cluster learn what has happened at the provider. */
   public void ask(String orderId) {
-    frontEnd.cluster().force(new AskProvider(orderId, frontEnd.nowMillis()));
+    frontEnd.cluster().force(new RefreshPayment(orderId, frontEnd.nowMillis()));
     run();
   }
 
-  public Statement statement(String orderId) {
+  public ProviderStatus statement(String orderId) {
     return provider.statementsOf(orderId).get(0);
   }
 

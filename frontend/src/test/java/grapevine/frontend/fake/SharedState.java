@@ -5,14 +5,14 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.answer.CommittedStates;
-import grapevine.ordering.answer.QueryAnswering;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.answer.QueryEngine;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.erasure.Eraser;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.PostcodeResolved;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.CommittedState;
@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * The real ordering state, in memory. All fake replica managers share it, as if gossip took no
  * time.
  */
-final class SharedState implements CommittedStates {
+final class SharedState implements CommittedStateSource {
   /** The origin of operations that no fake replica manager has stamped. */
   static final MemberId ELSEWHERE = new MemberId("elsewhere", 1);
 
@@ -53,7 +53,7 @@ final class SharedState implements CommittedStates {
   private final OrderingState value = new OrderingState(RowsOnDisk.NONE, 0, 0, this::executed);
   private final Eraser eraser = new Eraser(ELSEWHERE);
   private final ChangedKeys changed = new ChangedKeys();
-  private RestaurantMemory memory = new RestaurantMemory();
+  private QueryCaches memory = new QueryCaches();
   private CatalogueQueries catalogue = SmallCatalogue.WITH_CHOICES;
   private VectorTimestamp executed = VectorTimestamp.ZERO;
   private int level = FeatureLevel.KNOWN;
@@ -105,7 +105,7 @@ final class SharedState implements CommittedStates {
   /** Continues with another catalogue, like a new release. */
   synchronized void install(CatalogueQueries newCatalogue) {
     catalogue = newCatalogue;
-    memory = new RestaurantMemory();
+    memory = new QueryCaches();
   }
 
   /** Executes a record. Other records of the same update change nothing. */
@@ -201,7 +201,7 @@ final class SharedState implements CommittedStates {
   }
 
   private void hearProvider() {
-    boolean isWanted = told != null && count(Set.of(ProviderFact.PostcodeWanted.KIND)) > 0;
+    boolean isWanted = told != null && count(Set.of(OpenDataUpdate.PostcodeRequested.KIND)) > 0;
     if (isWanted && ++queriesSinceWanted == PATIENCE) {
       make(told);
     }
@@ -214,8 +214,8 @@ final class SharedState implements CommittedStates {
   synchronized Payload answer(Payload query) {
     hearProvider();
     hearNews();
-    ProviderMode providers = told == null ? ProviderMode.OFFLINE : ProviderMode.AUTO;
-    QueryAnswering answering = new QueryAnswering(ELSEWHERE, catalogue, memory, providers);
+    OpenDataMode providers = told == null ? OpenDataMode.OFFLINE : OpenDataMode.AUTO;
+    QueryEngine answering = new QueryEngine(ELSEWHERE, catalogue, memory, providers);
     return newest(state -> answering.answer(query, state)).answer();
   }
 

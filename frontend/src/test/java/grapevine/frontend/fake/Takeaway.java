@@ -2,7 +2,7 @@ package grapevine.frontend.fake;
 
 import static grapevine.frontend.fake.Shop.done;
 
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Role;
 
 /** A new cluster without the demo, which has an operator, and one restaurant with one dish. */
@@ -47,14 +47,14 @@ public final class Takeaway {
   }
 
   /** The secret of the owner's invitation. */
-  public String invite(Job job) {
+  public String invite(StaffRole job) {
     String wanted = "{'purpose':'STAFF','restaurantId':'%s','job':'%s'}".formatted(id(), job);
     return done(owner().post("/v1/links", wanted)).path("secret").asText();
   }
 
   /** Somebody who has joined by a link. */
-  public Person hire(String name, Job job) {
-    Person hired = Person.account(frontEnd, name, job == Job.DRIVER ? Role.COURIER : Role.CUSTOMER);
+  public Person hire(String name, StaffRole job) {
+    Person hired = Person.account(frontEnd, name, job == StaffRole.DRIVER ? Role.COURIER : Role.CUSTOMER);
     done(hired.post("/v1/links/use", "{'secret':'" + invite(job) + "'}"));
     return hired;
   }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.Position;
@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RoundsTest {
   private static final Watch BOARD =
-      Watch.changes("board", new Watched.Board("r1", Watched.Status.OPEN, Watched.LIST_MAX));
+      Watch.changes("board", new WatchTarget.KitchenBoard("r1", WatchTarget.Status.OPEN, WatchTarget.LIST_MAX));
   private static final OfferArea AREA = new OfferArea(Town.MIDDLE, 3_000, List.of());
   private static final Watch NEAR = Watch.nearest("near", AREA);
-  private static final Watch CLAIMED = Watch.changes("own", new Watched.Claimed("bob", 100, null));
+  private static final Watch CLAIMED = Watch.changes("own", new WatchTarget.ClaimedDeliveries("bob", 100, null));
 
-  private static final List<OrderMove> MOVES = List.of(OrderMove.values());
+  private static final List<OrderTransition> MOVES = List.of(OrderTransition.values());
 
   private final Town town = new Town();
 
@@ -40,14 +40,14 @@ class RoundsTest {
     String id = place();
     List<Screen> screens = new ArrayList<>();
     for (int n = 0; n < 100; n++) {
-      screens.add(town.open(BOARD, Watch.changes("one", new Watched.OneOrder(id))));
+      screens.add(town.open(BOARD, Watch.changes("one", new WatchTarget.OneOrder(id))));
       place();
     }
     town.settle();
     int queries = town.queries();
     int rendered = town.rendered();
 
-    town.move(id, OrderMove.RESTAURANT_ACCEPTS);
+    town.move(id, OrderTransition.RESTAURANT_ACCEPTS);
     town.settle();
 
     assertThat(town.queries()).isEqualTo(queries + 1);
@@ -68,7 +68,7 @@ class RoundsTest {
     String done = place();
     town.settle();
     assertThat(quick.ids("board")).containsExactly(done, kept);
-    town.move(done, OrderMove.RESTAURANT_REJECTS);
+    town.move(done, OrderTransition.RESTAURANT_REJECTS);
     town.settle();
     assertThat(slow.events()).containsExactly("list");
 
@@ -81,7 +81,7 @@ class RoundsTest {
 
   @Test
   void a_client_is_not_shown_a_shared_list_that_is_older_than_what_it_has_seen() {
-    Watch offers = Watch.changes("offers", new Watched.Offers(10));
+    Watch offers = Watch.changes("offers", new WatchTarget.Offers(10));
     String id = offer(Town.MIDDLE);
     town.open(offers);
     town.settle();
@@ -128,22 +128,22 @@ class RoundsTest {
 
   @Test
   void a_list_too_long_for_one_answer_arrives_whole_and_is_not_kept_afterwards() {
-    for (int n = 0; n <= Watched.LIST_MAX; n++) {
+    for (int n = 0; n <= WatchTarget.LIST_MAX; n++) {
       town.place("r1", null, "é".repeat(Bounds.NOTE_CHARS));
     }
     Screen first = town.open(BOARD);
     town.settle();
     assertThat(town.queries()).isGreaterThan(1);
-    assertThat(first.ids("board")).hasSize(Watched.LIST_MAX).doesNotHaveDuplicates();
+    assertThat(first.ids("board")).hasSize(WatchTarget.LIST_MAX).doesNotHaveDuplicates();
     assertThat(first.hasMore("board")).isTrue();
-    assertThat(town.bytesHeld()).isLessThan((long) Watched.LIST_MAX * Bounds.NOTE_CHARS);
+    assertThat(town.bytesHeld()).isLessThan((long) WatchTarget.LIST_MAX * Bounds.NOTE_CHARS);
 
     Screen second = town.open(BOARD);
     town.settle();
     assertThat(second.list("board")).isEqualTo(first.list("board"));
     assertThat(first.events()).containsExactly("list");
 
-    town.move(first.ids("board").get(0), OrderMove.RESTAURANT_REJECTS);
+    town.move(first.ids("board").get(0), OrderTransition.RESTAURANT_REJECTS);
     town.settle();
     assertThat(first.events()).containsExactly("list", "gone", "order", "more");
     assertThat(first.hasMore("board")).isFalse();
@@ -153,18 +153,18 @@ class RoundsTest {
   void kitchens_with_long_lists_do_not_keep_a_customer_waiting() {
     List<String> kitchens = List.of("r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8", "r9");
     for (String kitchen : kitchens) {
-      for (int n = 0; n < Watched.LIST_MAX; n++) {
+      for (int n = 0; n < WatchTarget.LIST_MAX; n++) {
         town.place(kitchen, null, null);
       }
       town.open(
           Watch.changes(
-              "board", new Watched.Board(kitchen, Watched.Status.OPEN, Watched.LIST_MAX)));
+              "board", new WatchTarget.KitchenBoard(kitchen, WatchTarget.Status.OPEN, WatchTarget.LIST_MAX)));
     }
     String id = place();
-    Screen customer = town.open(Watch.changes("one", new Watched.OneOrder(id)));
+    Screen customer = town.open(Watch.changes("one", new WatchTarget.OneOrder(id)));
     town.settle();
 
-    town.move(id, OrderMove.RESTAURANT_ACCEPTS);
+    town.move(id, OrderTransition.RESTAURANT_ACCEPTS);
     town.round();
 
     assertThat(customer.events()).containsExactly("list", "order");
@@ -219,7 +219,7 @@ class RoundsTest {
       assertThat(screen.hasMore("near")).isEqualTo(near.nextCursor() != null);
       assertThat(Json.text(screen.list("board")))
           .isEqualTo(
-              all(cursor -> new OrderQuery.ListInbox("r1", Town.OPERATOR, true, 100, cursor)));
+              all(cursor -> new OrderQuery.ListKitchenOrders("r1", Town.OPERATOR, true, 100, cursor)));
       assertThat(Json.text(screen.list("own")))
           .isEqualTo(all(cursor -> new DeliveryQuery.ListClaimed("bob", 100, cursor)));
     }
@@ -260,7 +260,7 @@ class RoundsTest {
 
   private String offer(Position pickUp) {
     String id = town.place("r1", pickUp, null);
-    town.move(id, OrderMove.RESTAURANT_ACCEPTS);
+    town.move(id, OrderTransition.RESTAURANT_ACCEPTS);
     return id;
   }
 }

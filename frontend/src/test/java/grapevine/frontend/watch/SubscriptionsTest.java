@@ -2,7 +2,7 @@ package grapevine.frontend.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
 import grapevine.protocol.Token;
@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SubscriptionsTest {
-  private static final Watched SESSION =
-      new Watched.AnswerTo(new AccountQuery.GetSession("s1", "a1", null), List.of(1L));
-  private static final Watched BOARD = new Watched.Board("r1", Watched.Status.OPEN, 10);
+  private static final WatchTarget SESSION =
+      new WatchTarget.QueryTarget(new AccountQuery.GetSession("s1", "a1", null), List.of(1L));
+  private static final WatchTarget BOARD = new WatchTarget.KitchenBoard("r1", WatchTarget.Status.OPEN, 10);
 
   private final Subscriptions subscriptions = new Subscriptions();
 
@@ -31,7 +31,7 @@ class SubscriptionsTest {
         .containsExactly(SESSION, BOARD);
   }
 
-  private void watch(Watched thing) {
+  private void watch(WatchTarget thing) {
     Client client =
         new Client(Town.OPERATOR, Optional.empty(), Token.EMPTY, Session::expiresAtMillis);
     List<Watch> watches = List.of(Watch.changes("it", thing));

@@ -5,10 +5,10 @@ import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
@@ -16,7 +16,7 @@ import grapevine.ordering.answer.RowsInMemory;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderFacts;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.places.Position;
@@ -137,8 +137,8 @@ final class Town implements LiveStream.Host {
   }
 
   String place(String restaurantId, Position pickUp, String note) {
-    Hash128 hash = CanonicalHash.callId("g-ann", "k" + made);
-    String id = CanonicalHash.orderId(hash);
+    Hash128 hash = DerivedIds.callId("g-ann", "k" + made);
+    String id = DerivedIds.orderId(hash);
     QuotedLine line = new QuotedLine("i1", "Soup", 1, 500, 500, List.of());
     execute(
         hash,
@@ -149,7 +149,7 @@ final class Town implements LiveStream.Host {
             NOW + made,
             restaurantId,
             "Soups",
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             null,
             List.of(line),
             500,
@@ -172,9 +172,9 @@ final class Town implements LiveStream.Host {
     return id;
   }
 
-  void move(String orderId, OrderMove move) {
+  void move(String orderId, OrderTransition move) {
     execute(
-        CanonicalHash.callId("a-any", "k" + made),
+        DerivedIds.callId("a-any", "k" + made),
         new OrderCommand(orderId, "g-ann", move.actor(), move.command(), null, NOW + made));
   }
 

@@ -1,7 +1,7 @@
 package grapevine.ordering.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 
 /**
  * An account as the cluster knows it.
@@ -19,10 +19,10 @@ public record Account(
     String customerId,
     long createdAtMillis,
     boolean deleted,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Standing standing) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) AccountStatus standing) {
 
-  public Standing standingOrFirst() {
-    return standing == null ? Standing.FIRST : standing;
+  public AccountStatus standingOrFirst() {
+    return standing == null ? AccountStatus.FIRST : standing;
   }
 
   public Account withoutHash() {
@@ -36,6 +36,6 @@ public record Account(
 
   /** A living account can have the same word as its name. */
   public boolean hasLostName() {
-    return deleted && Erased.TEXT.equals(name);
+    return deleted && ErasedValues.TEXT.equals(name);
   }
 }

@@ -39,7 +39,7 @@ public final class AccountFacts {
       String customerId,
       long createdAtMillis,
       boolean deleted,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Standing standing) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) AccountStatus standing) {
     public Account toAccount(String id) {
       return new Account(
           id, name, role, passwordHash, customerId, createdAtMillis, deleted, standing);
@@ -49,17 +49,17 @@ public final class AccountFacts {
       return new AccountFact(name, role, null, customerId, createdAtMillis, true, null);
     }
 
-    Standing standingOrFirst() {
-      return standing == null ? Standing.FIRST : standing;
+    AccountStatus standingOrFirst() {
+      return standing == null ? AccountStatus.FIRST : standing;
     }
 
-    AccountFact with(Standing changed) {
+    AccountFact with(AccountStatus changed) {
       return new AccountFact(
           name, role, passwordHash, customerId, createdAtMillis, deleted, changed);
     }
 
     AccountFact withPassword(PasswordHash hash, String keptSession) {
-      Standing next = standingOrFirst().withNextPassword(keptSession);
+      AccountStatus next = standingOrFirst().withNextPassword(keptSession);
       return new AccountFact(name, role, hash, customerId, createdAtMillis, deleted, next);
     }
   }
@@ -68,10 +68,10 @@ public final class AccountFacts {
   public record GuestFact(String accountId) {}
 
   /** The restaurants of an account; sorted, so that equal facts have equal bytes. */
-  public record OwnedFact(SortedSet<String> restaurantIds) {
-    public static final OwnedFact NONE = new OwnedFact(new TreeSet<>());
+  public record OwnedRestaurantsFact(SortedSet<String> restaurantIds) {
+    public static final OwnedRestaurantsFact NONE = new OwnedRestaurantsFact(new TreeSet<>());
 
-    public OwnedFact {
+    public OwnedRestaurantsFact {
       restaurantIds = new TreeSet<>(restaurantIds);
     }
 
@@ -80,30 +80,30 @@ public final class AccountFacts {
       return new TreeSet<>(restaurantIds);
     }
 
-    OwnedFact with(String restaurantId) {
-      OwnedFact changed = new OwnedFact(restaurantIds);
+    OwnedRestaurantsFact with(String restaurantId) {
+      OwnedRestaurantsFact changed = new OwnedRestaurantsFact(restaurantIds);
       changed.restaurantIds.add(restaurantId);
       return changed;
     }
 
-    OwnedFact without(String restaurantId) {
-      OwnedFact changed = new OwnedFact(restaurantIds);
+    OwnedRestaurantsFact without(String restaurantId) {
+      OwnedRestaurantsFact changed = new OwnedRestaurantsFact(restaurantIds);
       changed.restaurantIds.remove(restaurantId);
       return changed;
     }
   }
 
-  /** The accounts that have a job at a restaurant. Their {@link Standing} says which. */
+  /** The accounts that have a job at a restaurant. Their {@link AccountStatus} says which. */
   record StaffFact(SortedSet<String> accountIds) {
     static final StaffFact NONE = new StaffFact(new TreeSet<>());
   }
 
   /**
    * @param used whether somebody has used the link
-   * @param addressTurn the {@link Link#addressTurn} when it was issued
+   * @param addressTurn the {@link OneTimeLink#addressTurn} when it was issued
    */
   record LinkFact(
-      Link link, boolean used, @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {}
+      OneTimeLink link, boolean used, @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {}
 
   static String staffKey(String restaurantId) {
     return ForcedFacts.key("staff", restaurantId);

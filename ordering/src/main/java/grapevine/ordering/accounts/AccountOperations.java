@@ -11,13 +11,13 @@ public final class AccountOperations {
           new OperationType("register-name", RegisterName.class),
           new OperationType("create-account", CreateAccount.class),
           new OperationType("delete-account", DeleteAccount.class),
-          new OperationType("give-restaurant", GiveRestaurant.class),
-          new OperationType("set-job", SetJob.class).since(FeatureLevel.SIXTH),
+          new OperationType("give-restaurant", SetRestaurantOwner.class),
+          new OperationType("set-job", SetStaffRole.class).since(FeatureLevel.SIXTH),
           new OperationType("approve-courier", ApproveCourier.class).since(FeatureLevel.SIXTH),
           new OperationType("change-password", ChangePassword.class).since(FeatureLevel.SIXTH),
           new OperationType("issue-link", IssueLink.class).since(FeatureLevel.SIXTH),
-          new OperationType("use-link", UseLink.class).since(FeatureLevel.SIXTH),
-          new OperationType("end-reset-links", EndResetLinks.class).since(FeatureLevel.SEVENTH),
+          new OperationType("use-link", RedeemLink.class).since(FeatureLevel.SIXTH),
+          new OperationType("end-reset-links", RevokeResetLinks.class).since(FeatureLevel.SEVENTH),
           new OperationType("end-session", EndSession.class));
 
   private AccountOperations() {}

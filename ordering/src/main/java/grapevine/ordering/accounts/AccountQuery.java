@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
@@ -54,7 +55,7 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
 
   /** {@code role} is the role of the account; null if the account does not exist or was deleted. */
   record FoundSession(
-      boolean ended, Role role, @JsonInclude(JsonInclude.Include.NON_NULL) Rights rights)
+      boolean ended, Role role, @JsonInclude(JsonInclude.Include.NON_NULL) AccountPermissions rights)
       implements Answer {}
 
   /**
@@ -83,14 +84,16 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
   record FoundOwner(String restaurantId, String accountId) implements Answer {}
 
   /** The restaurants of an account. */
-  record GetOwned(String accountId) implements AccountQuery<FoundOwned> {
-    public GetOwned {
+  @JsonTypeName("get-owned")
+  record GetOwnedRestaurants(String accountId) implements AccountQuery<FoundOwnedRestaurants> {
+    public GetOwnedRestaurants {
       Bounds.required("accountId", accountId, Bounds.ID_CHARS);
     }
   }
 
-  record FoundOwned(String accountId, List<String> restaurantIds) implements Answer {
-    public FoundOwned {
+  @JsonTypeName("owned")
+  record FoundOwnedRestaurants(String accountId, List<String> restaurantIds) implements Answer {
+    public FoundOwnedRestaurants {
       restaurantIds = List.copyOf(restaurantIds);
     }
   }
@@ -122,5 +125,5 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
    * @param link null if there never was one
    * @param accountName whose password it resets; else null
    */
-  record FoundLink(Link link, boolean usable, String accountName) implements Answer {}
+  record FoundLink(OneTimeLink link, boolean usable, String accountName) implements Answer {}
 }

@@ -5,7 +5,7 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import grapevine.ordering.accounts.AccountFacts.NameFact;
-import grapevine.ordering.accounts.AccountFacts.OwnedFact;
+import grapevine.ordering.accounts.AccountFacts.OwnedRestaurantsFact;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
@@ -51,10 +51,10 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     if (query instanceof AccountQuery.GetLink get) {
       return link(get);
     }
-    String accountId = ((AccountQuery.GetOwned) query).accountId();
-    OwnedFact owned =
-        facts.find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElse(OwnedFact.NONE);
-    return new AccountQuery.FoundOwned(accountId, List.copyOf(owned.restaurantIds()));
+    String accountId = ((AccountQuery.GetOwnedRestaurants) query).accountId();
+    OwnedRestaurantsFact owned =
+        facts.find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class).orElse(OwnedRestaurantsFact.NONE);
+    return new AccountQuery.FoundOwnedRestaurants(accountId, List.copyOf(owned.restaurantIds()));
   }
 
   /** It can be a deleted account. */
@@ -91,11 +91,11 @@ public record AccountReader(CommittedState committed, FactReader facts) {
   private AccountQuery.FoundSession session(AccountQuery.GetSession get)
       throws CommittedState.Outdated {
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
-    Standing standing = account.map(Account::standingOrFirst).orElse(Standing.FIRST);
+    AccountStatus standing = account.map(Account::standingOrFirst).orElse(AccountStatus.FIRST);
     return new AccountQuery.FoundSession(
         isEnded(get) || standing.hasEnded(get.sessionId(), get.passwordTurn()),
         account.map(Account::role).orElse(null),
-        Rights.of(standing, facts.settings().openToCouriers()));
+        AccountPermissions.of(standing, facts.settings().openToCouriers()));
   }
 
   public AccountQuery.FoundStaff staff(String restaurantId) throws CommittedState.Outdated {
@@ -114,7 +114,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
   }
 
   private Answer link(AccountQuery.GetLink get) throws CommittedState.Outdated {
-    Link link =
+    OneTimeLink link =
         facts
             .find(AccountFacts.linkKey(get.linkId()), AccountFacts.LinkFact.class)
             .map(AccountFacts.LinkFact::link)
@@ -125,7 +125,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
             : facts.account(link.accountId());
     return new AccountQuery.FoundLink(
         link,
-        Link.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find).isPresent(),
+        OneTimeLink.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find).isPresent(),
         account.map(Account::name).orElse(null));
   }
 
@@ -143,10 +143,10 @@ public record AccountReader(CommittedState committed, FactReader facts) {
   }
 
   /** A page of accounts, and how many were looked at for it. */
-  public record Searched(AccountPage page, int looked) {}
+  public record SearchResult(AccountPage page, int looked) {}
 
   /** The newest accounts that are wanted, without the hashes of their passwords. */
-  public Searched search(Predicate<Account> isWanted, String cursor, int limit, int looksMax)
+  public SearchResult search(Predicate<Account> isWanted, String cursor, int limit, int looksMax)
       throws CommittedState.Outdated {
     ListCursor after = ListCursor.decodeOrStart(cursor);
     List<Account> found = new ArrayList<>();
@@ -155,7 +155,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         committed.newest(
             RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, looksMax + 1)) {
       if (looked == looksMax || found.size() == limit) {
-        return new Searched(new AccountPage(found, after.encode()), looked);
+        return new SearchResult(new AccountPage(found, after.encode()), looked);
       }
       looked++;
       after = ListCursor.at(row);
@@ -164,7 +164,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         found.add(account.withoutHash());
       }
     }
-    return new Searched(new AccountPage(found, null), looked);
+    return new SearchResult(new AccountPage(found, null), looked);
   }
 
   private static Account accountIn(OperationRow row) {

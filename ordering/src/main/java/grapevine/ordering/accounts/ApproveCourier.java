@@ -20,8 +20,8 @@ public record ApproveCourier(String accountId, boolean approved) implements Forc
     if (account.isEmpty()) {
       return new ForcedResult.AccountGone();
     }
-    Standing standing =
-        account.get().standingOrFirst().with(approved ? Approval.APPROVED : Approval.WITHDRAWN);
+    AccountStatus standing =
+        account.get().standingOrFirst().with(approved ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN);
     state.keep(AccountFacts.accountKey(accountId), account.get().with(standing));
     return ForcedResult.DONE;
   }

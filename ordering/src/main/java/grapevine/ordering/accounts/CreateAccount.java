@@ -76,7 +76,7 @@ public record CreateAccount(
     }
     state.keep(nameKey, new NameFact(name, accountId));
     boolean waits = role == Role.COURIER && approved == null && state.level() >= FeatureLevel.SIXTH;
-    Standing standing = waits ? Standing.FIRST.with(Approval.WAITING) : null;
+    AccountStatus standing = waits ? AccountStatus.FIRST.with(CourierApproval.WAITING) : null;
     state.keep(
         AccountFacts.accountKey(accountId),
         new AccountFact(

@@ -23,7 +23,7 @@ public record DeleteAccount(String accountId, long atMillis) implements ForcedOp
     }
     if (!account.get().deleted()) {
       for (String restaurantId : account.get().standingOrFirst().jobs().keySet()) {
-        new SetJob(restaurantId, accountId, null).decide(state);
+        new SetStaffRole(restaurantId, accountId, null).decide(state);
       }
       state.keep(AccountFacts.accountKey(accountId), account.get().whenDeleted());
     }

@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /** Forced: makes a link that works once. */
-public record IssueLink(String linkId, Link link) implements ForcedOperation {
+public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperation {
 
   public IssueLink {
     Bounds.required("linkId", linkId, Bounds.ID_CHARS);

@@ -7,14 +7,14 @@ import java.util.Set;
 
 /**
  * The table of what a restaurant's staff may do. Its owner and operators may do all of it. What
- * somebody may do with one order follows from it in {@code OrderRights}.
+ * somebody may do with one order follows from it in {@code OrderPermissions}.
  */
 public enum Permission {
   /** See, take and move orders; say what has run out; pause; read the menu and the settings. */
-  COOK("Only a restaurant's owner, managers and cooks can do this.", Job.MANAGER, Job.COOK),
+  COOK("Only a restaurant's owner, managers and cooks can do this.", StaffRole.MANAGER, StaffRole.COOK),
 
   /** Change the menu, prices, hours and terms; see the takings; speak for the restaurant. */
-  MANAGE("Only a restaurant's owner and managers can do this.", Job.MANAGER),
+  MANAGE("Only a restaurant's owner and managers can do this.", StaffRole.MANAGER),
 
   /** What only the owner does: invite and remove staff, register webhooks, and refund. */
   OWN("Only a restaurant's owner can do this.");
@@ -23,9 +23,9 @@ public enum Permission {
 
   // Set.of cannot be changed.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Set<Job> jobs;
+  private final Set<StaffRole> jobs;
 
-  Permission(String rule, Job... jobs) {
+  Permission(String rule, StaffRole... jobs) {
     this.rule = rule;
     this.jobs = Set.of(jobs);
   }
@@ -33,12 +33,12 @@ public enum Permission {
   /**
    * @param job null for somebody who has none there
    */
-  boolean comesWith(Job job) {
+  boolean comesWith(StaffRole job) {
     return job != null && jobs.contains(job);
   }
 
   /** All that come with this job. */
-  public static List<Permission> of(Job job) {
+  public static List<Permission> of(StaffRole job) {
     return Arrays.stream(values()).filter(permission -> permission.comesWith(job)).toList();
   }
 

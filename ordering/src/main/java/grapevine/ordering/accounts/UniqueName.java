@@ -2,7 +2,7 @@ package grapevine.ordering.accounts;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.text.FoldedText;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,11 +28,11 @@ public record UniqueName(String shown, String key, String alike) {
    * {@code '-_.&()!,+}.
    */
   public static Optional<UniqueName> parse(String text) {
-    if (text == null || TypedText.length(text) > Bounds.NAME_CHARS) {
+    if (text == null || TextCleaner.length(text) > Bounds.NAME_CHARS) {
       return Optional.empty();
     }
-    String shown = composed(TypedText.plain(text));
-    int chars = TypedText.length(shown);
+    String shown = composed(TextCleaner.plain(text));
+    int chars = TextCleaner.length(shown);
     return chars < CHARS_MIN || chars > CHARS_MAX || !isReadable(shown, BETWEEN)
         ? Optional.empty()
         : Optional.of(new UniqueName(shown, key(shown), FoldedText.of(shown)));

@@ -16,7 +16,7 @@ public record Viewer(
     String customerId,
     String accountId,
     Role role,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Rights rights) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) AccountPermissions rights) {
   public Viewer {
     Bounds.required("customerId", customerId, Bounds.ID_CHARS);
     Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
@@ -41,12 +41,12 @@ public record Viewer(
     return role != null && role.canOwn();
   }
 
-  public Viewer with(Rights now) {
+  public Viewer with(AccountPermissions now) {
     return new Viewer(customerId, accountId, role, now);
   }
 
   /** The viewer's jobs, by restaurant. */
-  public Map<String, Job> jobs() {
+  public Map<String, StaffRole> jobs() {
     return rights == null ? Map.of() : rights.jobs();
   }
 
@@ -56,7 +56,7 @@ public record Viewer(
   }
 
   public boolean drivesFor(String restaurantId) {
-    return jobs().get(restaurantId) == Job.DRIVER;
+    return jobs().get(restaurantId) == StaffRole.DRIVER;
   }
 
   /**

@@ -15,12 +15,12 @@ import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.SettingsFact;
-import grapevine.ordering.orders.Limits;
+import grapevine.ordering.orders.BasketLimits;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.QuarterLimitFact;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
-import grapevine.ordering.orders.Quarter;
-import grapevine.ordering.orders.Quarters;
+import grapevine.ordering.orders.QuarterHour;
+import grapevine.ordering.orders.SlotCapacity;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.StockFacts;
@@ -31,7 +31,7 @@ import grapevine.ordering.vouchers.VoucherCode;
 import grapevine.ordering.vouchers.VoucherFacts;
 import grapevine.ordering.vouchers.VoucherFacts.UsesFact;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,43 +119,43 @@ public record FactReader(CommittedState committed, boolean isDemo) {
    * @param builtIn how often its voucher may be used, if it is a built-in voucher with a limit
    * @param customerId the customer who has the basket; null if not known
    */
-  public Limits limits(
-      QuoteRequest basket, Optional<VoucherUse> builtIn, String customerId, long atMillis)
+  public BasketLimits limits(
+      QuoteRequest basket, Optional<VoucherUsageLimit> builtIn, String customerId, long atMillis)
       throws CommittedState.Outdated {
     if (!isAnyDecided()) {
-      return Limits.NONE;
+      return BasketLimits.NONE;
     }
     VoucherFact issued = builtIn.isPresent() ? null : issued(basket.voucher()).orElse(null);
-    VoucherUse use =
-        builtIn.orElse(issued == null ? null : new VoucherUse(issued.limit(), issued.each()));
+    VoucherUsageLimit use =
+        builtIn.orElse(issued == null ? null : new VoucherUsageLimit(issued.limit(), issued.each()));
     boolean isUsedUp = use != null && isUsedUp(basket.voucher(), use, issued, customerId);
     // An order for now may count for a quarter of the next day.
     long from = basket.wantedAt() == null ? atMillis : basket.wantedAtMillis();
-    Quarters quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
-    return new Limits(
+    SlotCapacity quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
+    return new BasketLimits(
         stockOf(basket.restaurantId()), issued, isUsedUp, quarters, settings().serviceFee());
   }
 
   /** The limit of a restaurant, and the orders for all days that begin between these times. */
-  public Quarters quarters(String restaurantId, long fromMillis, long untilMillis)
+  public SlotCapacity quarters(String restaurantId, long fromMillis, long untilMillis)
       throws CommittedState.Outdated {
     Optional<Integer> perQuarter =
         find(OrderFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
             .map(QuarterLimitFact::perQuarter);
     if (perQuarter.isEmpty()) {
-      return Quarters.UNLIMITED;
+      return SlotCapacity.UNLIMITED;
     }
     Map<Long, QuartersFact> taken = new HashMap<>();
-    for (long day = Quarter.dayOf(fromMillis); day <= Quarter.dayOf(untilMillis); day++) {
+    for (long day = QuarterHour.dayOf(fromMillis); day <= QuarterHour.dayOf(untilMillis); day++) {
       taken.put(
           day,
           find(OrderFacts.quartersKey(restaurantId, day), QuartersFact.class)
               .orElse(QuartersFact.NONE));
     }
-    return new Quarters(perQuarter.get(), taken);
+    return new SlotCapacity(perQuarter.get(), taken);
   }
 
-  private boolean isUsedUp(String typed, VoucherUse use, VoucherFact issued, String customerId)
+  private boolean isUsedUp(String typed, VoucherUsageLimit use, VoucherFact issued, String customerId)
       throws CommittedState.Outdated {
     String code = VoucherCode.parse(typed).orElseThrow();
     int inAll = issued == null ? uses(VoucherFacts.usesKey(code)) : issued.used();

@@ -4,10 +4,10 @@ import grapevine.common.Json;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.cluster.ClusterFacts;
 import grapevine.ordering.cluster.ClusterFacts.LevelFact;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OpenWork;
+import grapevine.ordering.state.WorkListUpdater;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
@@ -28,8 +28,8 @@ import java.util.Optional;
  */
 public final class RowsInMemory {
   private final RecentRows rows = new RecentRows();
-  private final OpenWork openWork = new OpenWork(RowsOnDisk.NONE);
-  private final RestaurantMemory memory = new RestaurantMemory();
+  private final WorkListUpdater openWork = new WorkListUpdater(RowsOnDisk.NONE);
+  private final QueryCaches memory = new QueryCaches();
   private long sequence;
 
   public void put(LogRecord record) {
@@ -61,7 +61,7 @@ public final class RowsInMemory {
    */
   public QueryResult answer(Payload query, MemberId me, Timestamps timestamps) {
     try {
-      return new QueryAnswering(me, CatalogueQueries.builtIn(), memory, ProviderMode.OFFLINE)
+      return new QueryEngine(me, CatalogueQueries.builtIn(), memory, OpenDataMode.OFFLINE)
           .answer(query, stateAt(timestamps));
     } catch (CommittedState.Outdated impossible) {
       throw new IllegalStateException("there are no tables to be outdated", impossible);

@@ -1,7 +1,7 @@
 package grapevine.ordering.answer;
 
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.outbox.Action;
@@ -30,13 +30,13 @@ public record WebhookBody(EventType type, String timestamp, Object data) {
     return data.map(it -> new WebhookBody(event.type(), Rfc3339.ofMillis(event.atMillis()), it));
   }
 
-  private static Optional<ShownOrder> order(Action delivery, CommittedState state)
+  private static Optional<OrderResponse> order(Action delivery, CommittedState state)
       throws CommittedState.Outdated {
-    return OrderAnswers.once(new FactReader(state, false))
+    return OrderQueryHandler.once(new FactReader(state, false))
         .find(delivery.task().subject())
         .map(
             found ->
-                ShownOrder.of(
+                OrderResponse.of(
                     OrderView.KITCHEN.show(found.order()),
                     durability(found, delivery.takenBy(), state)));
   }

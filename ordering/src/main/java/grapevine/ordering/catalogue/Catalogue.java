@@ -7,12 +7,12 @@ import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodesFile;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
-import grapevine.ordering.places.ProviderKeys;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataKeys;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.text.SearchWords;
 import grapevine.ordering.vouchers.Voucher;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,7 +39,7 @@ public final class Catalogue {
   /** By the letters that their postcodes begin with. */
   private final Map<String, DemoTown> towns = new LinkedHashMap<>();
 
-  private final CatalogueAssembly assembly;
+  private final DemoRestaurantGenerator generator;
   private final Map<String, Restaurant> restaurants = new TreeMap<>();
 
   /** The restaurants that deliver to each known postcode, by the postcode's position. */
@@ -55,11 +55,11 @@ public final class Catalogue {
   private Catalogue(
       boolean isDemo,
       MenusFile menus,
-      CatalogueAssembly assembly,
+      DemoRestaurantGenerator generator,
       List<PostcodesFile.Entry> entries,
       List<Restaurant> builtIn) {
     this.isDemo = isDemo;
-    this.assembly = assembly;
+    this.generator = generator;
     builtIn.forEach(restaurant -> restaurants.put(restaurant.id(), restaurant));
     for (PostcodesFile.Entry entry : entries) {
       postcodes.put(entry.postcode(), new Position(entry.latitude(), entry.longitude()));
@@ -70,7 +70,7 @@ public final class Catalogue {
     for (PostcodesFile.Entry entry : entries) {
       if (!reach.get(postcodes.get(entry.postcode())).isEmpty()) {
         towns.putIfAbsent(
-            ProviderKeys.areaOf(entry.outcode()), new DemoTown(entry.town(), entry.postcode()));
+            OpenDataKeys.areaOf(entry.outcode()), new DemoTown(entry.town(), entry.postcode()));
       }
     }
     if (isDemo) {
@@ -87,13 +87,13 @@ public final class Catalogue {
    */
   public static Catalogue load() {
     MenusFile menus = resource("menus.json", MenusFile.class);
-    CatalogueAssembly assembly = new CatalogueAssembly(menus);
+    DemoRestaurantGenerator generator = new DemoRestaurantGenerator(menus);
     List<PostcodesFile.Entry> entries = resource("postcodes.json", PostcodesFile.class).postcodes();
     List<Restaurant> restaurants = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
-      restaurants.addAll(assembly.restaurantsAt(entries.get(i), i));
+      restaurants.addAll(generator.restaurantsAt(entries.get(i), i));
     }
-    return new Catalogue(true, menus, assembly, entries, restaurants);
+    return new Catalogue(true, menus, generator, entries, restaurants);
   }
 
   /** The postcodes only. Nothing is invented, so real restaurants have no menus at first. */
@@ -102,7 +102,7 @@ public final class Catalogue {
     return new Catalogue(
         false,
         menus,
-        new CatalogueAssembly(menus),
+        new DemoRestaurantGenerator(menus),
         resource("postcodes.json", PostcodesFile.class).postcodes(),
         List.of());
   }
@@ -114,7 +114,7 @@ public final class Catalogue {
         resource("postcodes.json", PostcodesFile.class).postcodes().stream()
             .filter(entry -> entry.postcode().equals(postcode))
             .toList();
-    return new Catalogue(true, menus, new CatalogueAssembly(menus), entries, restaurants);
+    return new Catalogue(true, menus, new DemoRestaurantGenerator(menus), entries, restaurants);
   }
 
   public boolean knows(Postcode postcode) {
@@ -153,7 +153,7 @@ public final class Catalogue {
    * Makes a real restaurant. Data that no provider has, such as the menu, is made up from its id.
    */
   public Restaurant restaurantOf(RestaurantFound found) {
-    Restaurant restaurant = assembly.restaurantOf(found, this::cuisine);
+    Restaurant restaurant = generator.restaurantOf(found, this::cuisine);
     return isDemo ? restaurant : restaurant.withoutMenu();
   }
 
@@ -162,13 +162,13 @@ public final class Catalogue {
    * provider, which can be wrong.
    */
   public List<Restaurant> placedAt(Postcode postcode, Position position) {
-    return isMadeUpAt(postcode) ? assembly.restaurantsAt(postcode, position) : List.of();
+    return isMadeUpAt(postcode) ? generator.restaurantsAt(postcode, position) : List.of();
   }
 
   /** One of {@link #placedAt} by its id. */
   public Optional<Restaurant> placedAt(Postcode postcode, Position position, String restaurantId) {
     return isMadeUpAt(postcode)
-        ? assembly.restaurantAt(postcode, position, restaurantId)
+        ? generator.restaurantAt(postcode, position, restaurantId)
         : Optional.empty();
   }
 
@@ -178,7 +178,7 @@ public final class Catalogue {
 
   /** The postcode of a restaurant of {@link #placedAt}, taken from its id. */
   public static Optional<Postcode> placeOf(String restaurantId) {
-    return CatalogueAssembly.postcodeOf(restaurantId);
+    return DemoRestaurantGenerator.postcodeOf(restaurantId);
   }
 
   /** The restaurants that deliver to the place, in order of id. */
@@ -198,7 +198,7 @@ public final class Catalogue {
 
   /** A town with restaurants: in the postcode's area, or else the first. Empty without the demo. */
   public Optional<DemoTown> townFor(Postcode postcode) {
-    return Optional.ofNullable(towns.get(ProviderKeys.areaOf(postcode.text())))
+    return Optional.ofNullable(towns.get(OpenDataKeys.areaOf(postcode.text())))
         .or(() -> towns.values().stream().findFirst());
   }
 
@@ -208,7 +208,7 @@ public final class Catalogue {
   }
 
   /** How often a built-in voucher may be used; empty for no limit, and for any other code. */
-  public Optional<VoucherUse> voucherUse(String code) {
+  public Optional<VoucherUsageLimit> voucherUse(String code) {
     return code == null ? Optional.empty() : voucher(code).flatMap(Voucher::use);
   }
 

@@ -1,24 +1,24 @@
 package grapevine.ordering.catalogue;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.Limits;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.BasketLimits;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.Pricing;
-import grapevine.ordering.orders.Quarters;
+import grapevine.ordering.orders.SlotCapacity;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.Slot;
-import grapevine.ordering.orders.TimeCheck;
+import grapevine.ordering.orders.OrderTimeCheck;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.PostcodeChain;
+import grapevine.ordering.places.PostcodeLocator;
 import grapevine.ordering.restaurants.Restaurant;
-import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSearch;
 import grapevine.ordering.reviews.Rating;
-import grapevine.ordering.text.TypedPostcode;
+import grapevine.ordering.text.PostcodeParser;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +50,8 @@ public record CatalogueQueries(Catalogue catalogue) {
   }
 
   /** Finds the positions of postcodes. */
-  public PostcodeChain places() {
-    return new PostcodeChain(catalogue);
+  public PostcodeLocator places() {
+    return new PostcodeLocator(catalogue);
   }
 
   /** The restaurants of the catalogue that deliver to the place, in order of id. */
@@ -69,9 +69,9 @@ public record CatalogueQueries(Catalogue catalogue) {
   public <E extends Exception> Answer answer(
       RestaurantQuery.FindRestaurants query,
       Optional<Place> place,
-      Collection<RestaurantCard> candidates,
+      Collection<RestaurantSearchEntry> candidates,
       Rating.Reader<E> ratings,
-      Shown shown)
+      ListMetadata shown)
       throws E {
     return new RestaurantSearch(catalogue).find(query, place, candidates, ratings, shown);
   }
@@ -81,17 +81,17 @@ public record CatalogueQueries(Catalogue catalogue) {
    *
    * @param isDegraded whether live data was wanted, but is missing or stale
    */
-  public record Shown(boolean isDegraded, List<String> attributions) {
-    public static final Shown BUILT_IN = new Shown(false, List.of());
+  public record ListMetadata(boolean isDegraded, List<String> attributions) {
+    public static final ListMetadata BUILT_IN = new ListMetadata(false, List.of());
 
-    public Shown {
+    public ListMetadata {
       attributions = List.copyOf(attributions);
     }
   }
 
   public static Answer postcodeUnknown(Postcode postcode) {
     String advice =
-        TypedPostcode.withLetterO(postcode.text())
+        PostcodeParser.withLetterO(postcode.text())
             .map(meant -> "try " + meant + ", with the letter O")
             .orElse("check its spelling");
     return new Answer.NotFound(
@@ -119,7 +119,7 @@ public record CatalogueQueries(Catalogue catalogue) {
       Restaurant restaurant,
       QuoteRequest request,
       Optional<Place> place,
-      Limits limits,
+      BasketLimits limits,
       long atMillis) {
     return new Pricing(catalogue).quote(restaurant, request, place, limits, atMillis);
   }
@@ -129,16 +129,16 @@ public record CatalogueQueries(Catalogue catalogue) {
    * OrderQuery.ListSlots}.
    */
   public static List<Slot> slots(
-      Restaurant restaurant, OrderQuery.ListSlots query, Optional<Place> place, Quarters quarters) {
+      Restaurant restaurant, OrderQuery.ListSlots query, Optional<Place> place, SlotCapacity quarters) {
     boolean isServed =
         query.postcode() == null
-            ? restaurant.offers(Service.COLLECTION)
-            : restaurant.offers(Service.DELIVERY) && restaurant.reaches(query.postcode(), place);
+            ? restaurant.offers(FulfilmentType.COLLECTION)
+            : restaurant.offers(FulfilmentType.DELIVERY) && restaurant.reaches(query.postcode(), place);
     if (!isServed) {
       return List.of();
     }
     Integer metres = query.postcode() == null ? Integer.valueOf(0) : restaurant.metresTo(place);
-    return new TimeCheck(restaurant, restaurant.timing(metres, null), quarters, query.atMillis())
+    return new OrderTimeCheck(restaurant, restaurant.timing(metres, null), quarters, query.atMillis())
         .free(query.fromMillis(), query.untilMillis(), query.limit());
   }
 

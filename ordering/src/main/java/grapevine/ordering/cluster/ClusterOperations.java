@@ -9,7 +9,7 @@ import java.util.List;
 public final class ClusterOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          new OperationType("raise-level", RaiseLevel.class),
+          new OperationType("raise-level", RaiseFeatureLevel.class),
           new OperationType("retire-process", RetireProcess.class)
               .since(ClusterTls.INVITATION_LEVEL),
           new OperationType("change-settings", ChangeSettings.class).since(FeatureLevel.SIXTH));

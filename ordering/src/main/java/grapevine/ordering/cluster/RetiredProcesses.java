@@ -1,13 +1,13 @@
 package grapevine.ordering.cluster;
 
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Reads which processes were shut out. Used by one thread. */
-public record RetiredProcesses(CommittedStates states) implements AutoCloseable {
+public record RetiredProcesses(CommittedStateSource states) implements AutoCloseable {
 
   /** With the time up to which their invitations no longer count, in milliseconds. */
   public Map<ProcessIdentity, Long> now() {

@@ -5,7 +5,7 @@ import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.Registers;
+import grapevine.ordering.answer.LastWriteRegisters;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -42,7 +42,7 @@ public record ContactReader(FactReader facts) {
 
   /** Empty if the person has given none, or has removed it. */
   public Optional<SetEmail> email(String person) throws CommittedState.Outdated {
-    return new Registers(facts.committed())
+    return new LastWriteRegisters(facts.committed())
         .newest(
             SetEmail.class,
             ContactKeys.ofPerson(person),

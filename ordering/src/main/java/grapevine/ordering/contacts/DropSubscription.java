@@ -1,7 +1,7 @@
 package grapevine.ordering.contacts;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -34,7 +34,7 @@ public record DropSubscription(String person, String id, long subscribedAtMillis
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    state.keep(key(person, id), new Dropped(subscribedAtMillis, Erased.audienceOf(person)));
+    state.keep(key(person, id), new Dropped(subscribedAtMillis, ErasedValues.audienceOf(person)));
     return ForcedResult.DONE;
   }
 }

@@ -1,7 +1,7 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -13,7 +13,7 @@ import java.util.Optional;
 public record ClaimDelivery(String orderId, String courier) implements ForcedOperation {
 
   public ClaimDelivery {
-    CanonicalHash.requireOrderId(orderId);
+    DerivedIds.requireOrderId(orderId);
     Bounds.required("courier", courier, Bounds.ID_CHARS);
   }
 

@@ -7,8 +7,8 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
@@ -29,7 +29,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
    */
   record FoundClaim(
       String orderId,
-      Service service,
+      FulfilmentType service,
       OrderStatus status,
       String courier,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -75,7 +75,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       String courier,
       int limit,
       String cursor,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Rights rights)
+      @JsonInclude(JsonInclude.Include.NON_NULL) AccountPermissions rights)
       implements DeliveryQuery<OrderQuery.FoundOrders> {
     public ListClaimed(String courier, int limit, String cursor) {
       this(courier, limit, cursor, null);

@@ -1,7 +1,7 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Watched;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
 import java.util.ArrayList;
@@ -43,12 +43,12 @@ public record OfferArea(Position centre, int metres, List<String> districts) {
   }
 
   /** All lists that can have offers of this area. */
-  public List<Watched.OffersIn> parts() {
-    List<Watched.OffersIn> parts = new ArrayList<>();
+  public List<WatchTarget.AreaOffers> parts() {
+    List<WatchTarget.AreaOffers> parts = new ArrayList<>();
     if (centre != null) {
-      cells().forEach(cell -> parts.add(new Watched.OffersIn(cell, null)));
+      cells().forEach(cell -> parts.add(new WatchTarget.AreaOffers(cell, null)));
     }
-    districts.forEach(district -> parts.add(new Watched.OffersIn(null, district)));
+    districts.forEach(district -> parts.add(new WatchTarget.AreaOffers(null, district)));
     return parts;
   }
 
@@ -58,7 +58,7 @@ public record OfferArea(Position centre, int metres, List<String> districts) {
    *
    * @param pickUp null if it is not known
    */
-  public OptionalInt metresTo(Watched.OffersIn part, Position pickUp) {
+  public OptionalInt metresTo(WatchTarget.AreaOffers part, Position pickUp) {
     if (part.district() != null) {
       return centre == null || pickUp == null ? OptionalInt.of(UNMEASURED) : OptionalInt.empty();
     }

@@ -9,7 +9,7 @@ import grapevine.ordering.accounts.DeleteAccount;
 /**
  * Forced: an erasure enters its next stage.
  *
- * @param turn of {@link ErasureTurns}, as the member has read it
+ * @param turn of {@link ErasureProgress}, as the member has read it
  */
 public record AdvanceErasure(String id, long turn, long atMillis) implements ForcedOperation {
 
@@ -19,10 +19,10 @@ public record AdvanceErasure(String id, long turn, long atMillis) implements For
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    ErasureTurns turns = ErasureTurns.in(state);
+    ErasureProgress turns = ErasureProgress.in(state);
     Erasure erasure = state.find(Erasure.key(id), Erasure.class).orElse(null);
     if (turns.turn() != turn || erasure == null || erasure.stage() == Erasure.Stage.COMPLETE) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     Erasure.Stage next =
         switch (erasure.stage()) {
@@ -35,9 +35,9 @@ public record AdvanceErasure(String id, long turn, long atMillis) implements For
       new DeleteAccount(erasure.scope().accountId(), atMillis).decide(state);
     }
     state.keep(
-        ErasureTurns.KEY, next == Erasure.Stage.PURGING ? turns.nextToPurge() : turns.next());
+        ErasureProgress.KEY, next == Erasure.Stage.PURGING ? turns.nextToPurge() : turns.next());
     if (next == Erasure.Stage.PURGING) {
-      state.keep(Erasure.Emptied.key(id), new Erasure.Emptied());
+      state.keep(Erasure.AllRowsErased.key(id), new Erasure.AllRowsErased());
     }
     state.keep(Erasure.key(id), erasure.in(next, turn + 1, atMillis));
     return ForcedResult.DONE;

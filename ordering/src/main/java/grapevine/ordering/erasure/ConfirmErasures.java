@@ -10,7 +10,7 @@ import grapevine.ordering.ForcedState;
  *
  * @param member with its incarnation
  */
-public record ConfirmErasures(String member, ErasureTurns.Confirmed confirmed)
+public record ConfirmErasures(String member, ErasureProgress.Confirmed confirmed)
     implements ForcedOperation {
 
   public ConfirmErasures {
@@ -20,7 +20,7 @@ public record ConfirmErasures(String member, ErasureTurns.Confirmed confirmed)
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    state.keep(ErasureTurns.KEY, ErasureTurns.in(state).with(member, confirmed));
+    state.keep(ErasureProgress.KEY, ErasureProgress.in(state).with(member, confirmed));
     return ForcedResult.DONE;
   }
 }

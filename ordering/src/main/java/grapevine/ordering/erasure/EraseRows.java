@@ -12,7 +12,7 @@ import java.util.List;
  * Forced: erases rows of an erasure. They are named one by one and have settled, so every member
  * has the same rows when it executes this (R28).
  *
- * @param turn of {@link ErasureTurns}, as the member has read it
+ * @param turn of {@link ErasureProgress}, as the member has read it
  * @param rows the call ids of operations and facts
  * @param orders how many of them are orders
  */
@@ -29,16 +29,16 @@ public record EraseRows(String id, long turn, List<Hash128> rows, int orders)
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    ErasureTurns turns = ErasureTurns.in(state);
+    ErasureProgress turns = ErasureProgress.in(state);
     Erasure erasure = state.find(Erasure.key(id), Erasure.class).orElse(null);
     if (turns.turn() != turn || erasure == null || erasure.stage() != Erasure.Stage.ERASING) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
-    state.keep(ErasureTurns.KEY, turns.nextInStage());
-    Scope due = Retention.stillDue(erasure, state);
+    state.keep(ErasureProgress.KEY, turns.nextInStage());
+    ErasureScope due = RetentionState.stillDue(erasure, state);
     if (!due.equals(erasure.scope())) {
       state.keep(Erasure.key(id), erasure.narrowedTo(due));
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     state.keep(Erasure.key(id), erasure.plus(orders));
     return ForcedResult.DONE;

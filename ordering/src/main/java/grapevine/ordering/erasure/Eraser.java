@@ -8,7 +8,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -42,8 +42,8 @@ public final class Eraser {
   private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
 
   private final MemberId me;
-  private final RowFinder finder;
-  private final RetentionWatch retention;
+  private final ErasureRowFinder finder;
+  private final RetentionScheduler retention;
   private ListCursor position = BEGINNING;
   private long seenTurn;
   private long seenAtMillis;
@@ -56,13 +56,13 @@ public final class Eraser {
   private long waitBeganMillis;
 
   public Eraser(MemberId me) {
-    this(me, new RowFinder());
+    this(me, new ErasureRowFinder());
   }
 
-  public Eraser(MemberId me, RowFinder finder) {
+  public Eraser(MemberId me, ErasureRowFinder finder) {
     this.me = me;
     this.finder = finder;
-    this.retention = new RetentionWatch(me, finder);
+    this.retention = new RetentionScheduler(me, finder);
   }
 
   /**
@@ -87,16 +87,16 @@ public final class Eraser {
    */
   public OptionalLong toPurge(CommittedState state, List<MemberId> there)
       throws CommittedState.Outdated {
-    ErasureTurns turns = ErasureTurns.in(state::fact);
+    ErasureProgress turns = ErasureProgress.in(state::fact);
     List<Member> members = state.members();
     long wanted = turns.toPurge();
     boolean isDue =
         purgedTurn < wanted
             && isAnyOpen(state)
-            && turns.behind(members, ErasureTurns.Confirmed::executed, wanted).isEmpty();
+            && turns.behind(members, ErasureProgress.Confirmed::executed, wanted).isEmpty();
     // The one that has purged longest ago comes first, so new erasures keep nobody waiting.
     Optional<MemberId> next =
-        turns.behind(members, ErasureTurns.Confirmed::purged, wanted).stream()
+        turns.behind(members, ErasureProgress.Confirmed::purged, wanted).stream()
             .filter(there::contains)
             .min(Comparator.comparingLong(member -> turns.by(member).purged()));
     return isDue && next.equals(Optional.of(me)) ? OptionalLong.of(wanted) : OptionalLong.empty();
@@ -118,7 +118,7 @@ public final class Eraser {
 
   private Optional<? extends ForcedOperation> stepOfOpen(
       CommittedState state, List<MemberId> there, long nowMillis) throws CommittedState.Outdated {
-    ErasureTurns turns = ErasureTurns.in(state::fact);
+    ErasureProgress turns = ErasureProgress.in(state::fact);
     if (turns.turn() != seenTurn || nowMillis < seenAtMillis) {
       seenTurn = turns.turn();
       seenAtMillis = nowMillis;
@@ -130,10 +130,10 @@ public final class Eraser {
     return step.isPresent() ? step : confirmation(turns);
   }
 
-  private Optional<ConfirmErasures> confirmation(ErasureTurns turns) {
-    ErasureTurns.Confirmed known = turns.by(me);
-    ErasureTurns.Confirmed now =
-        known.max(new ErasureTurns.Confirmed(turns.toConfirm(), purgedTurn));
+  private Optional<ConfirmErasures> confirmation(ErasureProgress turns) {
+    ErasureProgress.Confirmed known = turns.by(me);
+    ErasureProgress.Confirmed now =
+        known.max(new ErasureProgress.Confirmed(turns.toConfirm(), purgedTurn));
     return now.equals(known)
         ? Optional.empty()
         : Optional.of(new ConfirmErasures(me.toString(), now));
@@ -141,9 +141,9 @@ public final class Eraser {
 
   /** Each open erasure gets one step in turn, so that a long one holds up no other. */
   private Optional<? extends ForcedOperation> nextStep(
-      CommittedState state, ErasureTurns turns, long nowMillis) throws CommittedState.Outdated {
-    List<Listing> open = openAfter(position, state);
-    for (Listing entry : open.isEmpty() ? openAfter(BEGINNING, state) : open) {
+      CommittedState state, ErasureProgress turns, long nowMillis) throws CommittedState.Outdated {
+    List<WorkListEntry> open = openAfter(position, state);
+    for (WorkListEntry entry : open.isEmpty() ? openAfter(BEGINNING, state) : open) {
       Optional<? extends ForcedOperation> step = step(entry, state, turns, nowMillis);
       position = entry.place();
       if (step.isPresent()) {
@@ -153,27 +153,27 @@ public final class Eraser {
     return Optional.empty();
   }
 
-  private static List<Listing> openAfter(ListCursor place, CommittedState state)
+  private static List<WorkListEntry> openAfter(ListCursor place, CommittedState state)
       throws CommittedState.Outdated {
     return state.listed(new ListRange(Erasure.OPEN, place, Long.MAX_VALUE, false), LOOKED_AT_MAX);
   }
 
   private Optional<? extends ForcedOperation> step(
-      Listing entry, CommittedState state, ErasureTurns turns, long nowMillis)
+      WorkListEntry entry, CommittedState state, ErasureProgress turns, long nowMillis)
       throws CommittedState.Outdated {
     Erasure erasure = state.fact(entry, Erasure.class);
     if (erasure.stage() == Erasure.Stage.ERASING) {
       if (erasure.scope().beforeMillis() != null && givesWay(state, nowMillis)) {
         return Optional.empty();
       }
-      Remains remains = finder.next(erasure.scope(), state, nowMillis);
+      ErasureBatch remains = finder.next(erasure.scope(), state, nowMillis);
       if (!remains.isNone()) {
         return remains.toStep(erasure.id(), turns.turn());
       }
     }
     boolean isStageOver =
         switch (erasure.stage()) {
-          case ASKED -> new PersonRows(erasure.scope(), state).openOrders(nowMillis).isEmpty();
+          case ASKED -> new PersonalRowFinder(erasure.scope(), state).openOrders(nowMillis).isEmpty();
           case GATHERING ->
               (erasure.scope().accountId() == null
                       || haveSessionsEnded(erasure, turns.turn(), nowMillis))
@@ -190,7 +190,7 @@ public final class Eraser {
     if (nowMillis - seenAtMillis >= PURGE_PAUSE_MILLIS) {
       return false;
     }
-    for (Listing entry : openAfter(BEGINNING, state)) {
+    for (WorkListEntry entry : openAfter(BEGINNING, state)) {
       if (state.fact(entry, Erasure.class).stage() == Erasure.Stage.PURGING) {
         return true;
       }
@@ -199,7 +199,7 @@ public final class Eraser {
   }
 
   /** R27: this state has every update that any member took before it knew of the erasure. */
-  private static boolean hasWholeCut(Listing erasure, CommittedState state)
+  private static boolean hasWholeCut(WorkListEntry erasure, CommittedState state)
       throws CommittedState.Outdated {
     long forced = state.operation(erasure.place().callId()).orElseThrow().dot().n();
     return state.timestamps().settled().forced() >= forced;

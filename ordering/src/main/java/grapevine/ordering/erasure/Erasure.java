@@ -3,10 +3,10 @@ package grapevine.ordering.erasure;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.ListedFact;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListFact;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
@@ -14,22 +14,22 @@ import java.util.Optional;
 /**
  * A fact: an immediate update that forgets a person or old orders, and how far it is.
  *
- * @param turn of {@link ErasureTurns}, when it entered its stage
+ * @param turn of {@link ErasureProgress}, when it entered its stage
  * @param stageAtMillis when it entered its stage
  * @param orders how many orders it has erased
  */
 @JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Erasure(
     String id,
-    Scope scope,
+    ErasureScope scope,
     Stage stage,
     long turn,
     long askedAtMillis,
     long stageAtMillis,
     long orders)
-    implements ListedFact {
+    implements WorkListFact {
   /** The key of the erasures that are not complete. */
-  public static final long OPEN = Subjects.of("open-erasures");
+  public static final long OPEN = IndexKeys.of("open-erasures");
 
   /** The audience of all erasures. The one that has changed last comes first. */
   public static final String ALL = "erasures";
@@ -53,14 +53,14 @@ public record Erasure(
   }
 
   /** A fact: the last erasure that was asked for an account or a guest. */
-  public record Last(String erasureId) {
+  public record LastForPerson(String erasureId) {
     public static String key(String personId) {
       return ForcedFacts.key("last-erasure", personId);
     }
   }
 
   /** A fact: the erasure has erased its last row. The fact's own row says at which place. */
-  record Emptied() {
+  record AllRowsErased() {
     static String key(String erasureId) {
       return ForcedFacts.key("erasure-emptied", erasureId);
     }
@@ -76,10 +76,10 @@ public record Erasure(
   }
 
   @Override
-  public List<Listing> listings(CallId row) {
+  public List<WorkListEntry> listings(CallId row) {
     return stage == Stage.COMPLETE
         ? List.of()
-        : List.of(new Listing(OPEN, new ListCursor(askedAtMillis, row), 0, null));
+        : List.of(new WorkListEntry(OPEN, new ListCursor(askedAtMillis, row), 0, null));
   }
 
   /** Empty while it is open, and if a restore has completed it. */
@@ -91,7 +91,7 @@ public record Erasure(
     return new Erasure(id, scope, next, nextTurn, askedAtMillis, atMillis, orders);
   }
 
-  Erasure narrowedTo(Scope less) {
+  Erasure narrowedTo(ErasureScope less) {
     return new Erasure(id, less, stage, turn, askedAtMillis, stageAtMillis, orders);
   }
 

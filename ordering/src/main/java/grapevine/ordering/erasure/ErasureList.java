@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The erasures that a restore must do again (R30). It names nobody, so it may outlive all backups.
- * Copies of any age can be merged in any order. {@link ErasureListText} is its form in a file.
+ * Copies of any age can be merged in any order. {@link ErasureListFormat} is its form in a file.
  *
  * @param entries the oldest first, each id once, and of retention only the one that reaches
  *     furthest
@@ -26,7 +26,7 @@ public record ErasureList(List<Entry> entries) {
   public static final ErasureList EMPTY = new ErasureList(List.of());
 
   /** One erasure. That of a person is listed as soon as it is asked for. */
-  public record Entry(String id, long askedAtMillis, Scope scope) {
+  public record Entry(String id, long askedAtMillis, ErasureScope scope) {
     public Entry {
       Bounds.required("id", id, Bounds.ID_CHARS);
       Bounds.present("scope", scope);
@@ -39,12 +39,12 @@ public record ErasureList(List<Entry> entries) {
      */
     public static Optional<Entry> of(Erasure erasure, CommittedState state)
         throws CommittedState.Outdated {
-      Scope scope = erasure.scope();
+      ErasureScope scope = erasure.scope();
       if (scope.beforeMillis() != null && erasure.stage().compareTo(Erasure.Stage.PURGING) < 0) {
         return Optional.empty();
       }
       Set<String> guests = new TreeSet<>(scope.guestIds());
-      formerGuest(scope, state).filter(id -> guests.size() < Scope.IDS_MAX).ifPresent(guests::add);
+      formerGuest(scope, state).filter(id -> guests.size() < ErasureScope.IDS_MAX).ifPresent(guests::add);
       return Optional.of(new Entry(erasure.id(), erasure.askedAtMillis(), with(scope, guests)));
     }
 
@@ -52,13 +52,13 @@ public record ErasureList(List<Entry> entries) {
      * The scope for a state. If that has the account, the former guest must not be named, because a
      * guest's id does not open what was done with the account.
      */
-    Scope scopeIn(CommittedState state) throws CommittedState.Outdated {
+    ErasureScope scopeIn(CommittedState state) throws CommittedState.Outdated {
       Set<String> guests = new TreeSet<>(scope.guestIds());
       formerGuest(scope, state).ifPresent(guests::remove);
       return with(scope, guests);
     }
 
-    private static Optional<String> formerGuest(Scope scope, CommittedState state)
+    private static Optional<String> formerGuest(ErasureScope scope, CommittedState state)
         throws CommittedState.Outdated {
       return scope.accountId() == null
           ? Optional.empty()
@@ -68,8 +68,8 @@ public record ErasureList(List<Entry> entries) {
               .filter(id -> !id.equals(scope.accountId()));
     }
 
-    private static Scope with(Scope scope, Set<String> guests) {
-      return new Scope(
+    private static ErasureScope with(ErasureScope scope, Set<String> guests) {
+      return new ErasureScope(
           scope.accountId(), List.copyOf(guests), scope.orderIds(), scope.beforeMillis());
     }
   }

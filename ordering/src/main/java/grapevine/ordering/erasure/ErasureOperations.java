@@ -8,8 +8,8 @@ import java.util.List;
 public final class ErasureOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          new OperationType("ask-erasure", AskErasure.class).since(FeatureLevel.SIXTH),
-          new OperationType("ask-retention", AskRetention.class).since(FeatureLevel.SIXTH),
+          new OperationType("ask-erasure", RequestErasure.class).since(FeatureLevel.SIXTH),
+          new OperationType("ask-retention", RequestRetentionErasure.class).since(FeatureLevel.SIXTH),
           new OperationType("advance-erasure", AdvanceErasure.class).since(FeatureLevel.SIXTH),
           new OperationType("erase-rows", EraseRows.class).since(FeatureLevel.SIXTH),
           new OperationType("confirm-erasures", ConfirmErasures.class).since(FeatureLevel.SIXTH));

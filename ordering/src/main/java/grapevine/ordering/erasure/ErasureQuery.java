@@ -1,11 +1,12 @@
 package grapevine.ordering.erasure;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.cluster.Settings;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import java.util.List;
 
 /** Queries about erasures and personal data, and their answers. All need feature level 6. */
@@ -20,14 +21,14 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
       implements ErasureQuery<FoundScope> {
     public FindScope {
       Bounds.optional("account", account, Bounds.NAME_CHARS);
-      orderIds = Bounds.list("orderIds", orderIds, Scope.IDS_MAX);
+      orderIds = Bounds.list("orderIds", orderIds, ErasureScope.IDS_MAX);
     }
   }
 
-  record FoundScope(Scope scope) implements Answer {}
+  record FoundScope(ErasureScope scope) implements Answer {}
 
   /** What speaks against a new erasure of this scope. */
-  record CheckScope(Scope scope, long atMillis) implements ErasureQuery<Checked> {
+  record CheckScope(ErasureScope scope, long atMillis) implements ErasureQuery<ScopeCheckResult> {
     public CheckScope {
       Bounds.present("scope", scope);
     }
@@ -38,15 +39,16 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
    * @param takingOrders the names of the account's restaurants that are on the lists
    * @param lastOperator whether the account is an operator, and no other was found
    */
-  record Checked(FoundErasure open, List<String> takingOrders, boolean lastOperator)
+  @JsonTypeName("checked")
+  record ScopeCheckResult(FoundErasure open, List<String> takingOrders, boolean lastOperator)
       implements Answer {
-    public Checked {
+    public ScopeCheckResult {
       takingOrders = List.copyOf(takingOrders);
     }
   }
 
   /** What an erasure of this scope would take. */
-  record GetPreview(Scope scope) implements ErasureQuery<Preview> {
+  record GetPreview(ErasureScope scope) implements ErasureQuery<Preview> {
     public GetPreview {
       Bounds.present("scope", scope);
     }
@@ -95,14 +97,14 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
    *
    * @param after null for the first page
    */
-  record GetPersonalData(Scope scope, PersonalData.Place after)
+  record GetPersonalData(ErasureScope scope, PersonalDataPage.Cursor after)
       implements ErasureQuery<FoundPersonalData> {
     public GetPersonalData {
       Bounds.present("scope", scope);
     }
   }
 
-  record FoundPersonalData(PersonalData page) implements Answer {}
+  record FoundPersonalData(PersonalDataPage page) implements Answer {}
 
   /** Who outside the cluster gets personal data. */
   record GetPrivacy() implements ErasureQuery<FoundPrivacy> {}
@@ -111,6 +113,6 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
    * @param providers as the member that answers uses them
    * @param webhooks whether any webhook is on
    */
-  record FoundPrivacy(Settings settings, ProviderMode providers, boolean webhooks)
+  record FoundPrivacy(Settings settings, OpenDataMode providers, boolean webhooks)
       implements Answer {}
 }

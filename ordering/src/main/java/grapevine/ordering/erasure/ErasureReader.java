@@ -2,7 +2,7 @@ package grapevine.ordering.erasure;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
@@ -10,15 +10,15 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
-import grapevine.ordering.orders.OrderAnswers;
-import grapevine.ordering.places.ProviderMode;
-import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.orders.OrderQueryHandler;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
@@ -34,14 +34,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Answers each {@link ErasureQuery} from one committed state. */
-public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, ProviderMode providers) {
+public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens, OpenDataMode providers) {
   /** Among so many accounts, an operator who erases their own has to have a successor. */
   private static final int ACCOUNTS_MAX = 20_000;
 
   public Answer answer(ErasureQuery<?> query) throws CommittedState.Outdated {
     FactReader facts = orders.facts();
     if (query instanceof ErasureQuery.FindScope find) {
-      return new ScopeReader(facts).answer(find);
+      return new ErasureScopeResolver(facts).answer(find);
     }
     if (query instanceof ErasureQuery.CheckScope check) {
       return check(check.scope(), check.atMillis());
@@ -59,8 +59,8 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
       return list(list);
     }
     if (query instanceof ErasureQuery.GetPersonalData get) {
-      PersonalData.Place from = Objects.requireNonNullElse(get.after(), PersonalData.Place.START);
-      return new ErasureQuery.FoundPersonalData(new ExportPage(get.scope(), orders).read(from));
+      PersonalDataPage.Cursor from = Objects.requireNonNullElse(get.after(), PersonalDataPage.Cursor.START);
+      return new ErasureQuery.FoundPersonalData(new ExportPageReader(get.scope(), orders).read(from));
     }
     Settings settings = facts.settings();
     return new ErasureQuery.FoundPrivacy(
@@ -69,36 +69,36 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
 
   private FoundErasure found(Erasure erasure, long atMillis) throws CommittedState.Outdated {
     List<MemberId> missing =
-        ErasureTurns.<CommittedState.Outdated>in(state()::fact).missing(erasure, state().members());
+        ErasureProgress.<CommittedState.Outdated>in(state()::fact).missing(erasure, state().members());
     // A guest can order again while the erasure runs, and then it waits again.
     boolean mayWait = erasure.stage().compareTo(Erasure.Stage.PURGING) < 0;
     return new FoundErasure(
         erasure,
         missing.stream().map(MemberId::name).toList(),
-        mayWait ? new PersonRows(erasure.scope(), state()).openOrders(atMillis) : List.of());
+        mayWait ? new PersonalRowFinder(erasure.scope(), state()).openOrders(atMillis) : List.of());
   }
 
-  private Answer preview(Scope scope) throws CommittedState.Outdated {
+  private Answer preview(ErasureScope scope) throws CommittedState.Outdated {
     Set<CallId> found = new HashSet<>();
-    new PersonRows(scope, state())
+    new PersonalRowFinder(scope, state())
         .eachOrder(
             order -> {
               if (!order.isErased()) {
                 found.add(order.callId());
               }
-              return found.size() <= Scope.IDS_MAX;
+              return found.size() <= ErasureScope.IDS_MAX;
             });
     Optional<Account> account =
         scope.accountId() == null ? Optional.empty() : orders.facts().account(scope.accountId());
     return new ErasureQuery.Preview(
         account.map(Account::withoutHash).orElse(null),
-        Math.min(found.size(), Scope.IDS_MAX),
-        found.size() > Scope.IDS_MAX);
+        Math.min(found.size(), ErasureScope.IDS_MAX),
+        found.size() > ErasureScope.IDS_MAX);
   }
 
   private Answer list(ErasureQuery.ListErasures list) throws CommittedState.Outdated {
     ListCursor after = ListCursor.decodeOrStart(list.cursor());
-    long all = Subjects.of(Erasure.ALL);
+    long all = IndexKeys.of(Erasure.ALL);
     List<OperationRow> rows =
         state().newest(RowIndex.AUDIENCE, all, OperationKind.FACT, after, list.limit() + 1);
     List<FoundErasure> items = new ArrayList<>();
@@ -111,22 +111,22 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
     return new ErasureQuery.FoundErasures(items, next);
   }
 
-  private Answer check(Scope scope, long atMillis) throws CommittedState.Outdated {
+  private Answer check(ErasureScope scope, long atMillis) throws CommittedState.Outdated {
     Optional<Erasure> open = open(scope, atMillis);
     String account = scope.accountId();
-    return new ErasureQuery.Checked(
+    return new ErasureQuery.ScopeCheckResult(
         open.isEmpty() ? null : found(open.get(), atMillis),
         account == null ? List.of() : takingOrders(account),
         account != null && isLastOperator(account));
   }
 
   /** The open erasure that has this scope, unless it would leave rows that have come since. */
-  private Optional<Erasure> open(Scope scope, long atMillis) throws CommittedState.Outdated {
+  private Optional<Erasure> open(ErasureScope scope, long atMillis) throws CommittedState.Outdated {
     for (Erasure erasure : lastErasures(scope)) {
       if (erasure.stage() != Erasure.Stage.COMPLETE
           && erasure.scope().covers(scope)
           && (erasure.stage() != Erasure.Stage.PURGING
-              || new PersonRows(scope, state()).remains(atMillis).isNone())) {
+              || new PersonalRowFinder(scope, state()).remains(atMillis).isNone())) {
         return Optional.of(erasure);
       }
     }
@@ -134,16 +134,16 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
   }
 
   /** The last one of the scope's first person. Without a person, the newest open ones. */
-  private List<Erasure> lastErasures(Scope scope) throws CommittedState.Outdated {
+  private List<Erasure> lastErasures(ErasureScope scope) throws CommittedState.Outdated {
     List<Erasure> erasures = new ArrayList<>();
     if (scope.persons().isEmpty()) {
-      for (Listing open : state().listed(ListRange.all(Erasure.OPEN), Query.MAX_LIMIT)) {
+      for (WorkListEntry open : state().listed(ListRange.all(Erasure.OPEN), Query.MAX_LIMIT)) {
         erasures.add(state().fact(open, Erasure.class));
       }
       return erasures;
     }
-    Optional<Erasure.Last> last =
-        state().fact(Erasure.Last.key(scope.persons().get(0)), Erasure.Last.class);
+    Optional<Erasure.LastForPerson> last =
+        state().fact(Erasure.LastForPerson.key(scope.persons().get(0)), Erasure.LastForPerson.class);
     if (last.isPresent()) {
       state().fact(Erasure.key(last.get().erasureId()), Erasure.class).ifPresent(erasures::add);
     }
@@ -155,12 +155,12 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
     for (String id :
         orders
             .facts()
-            .find(AccountFacts.ownedKey(accountId), AccountFacts.OwnedFact.class)
-            .orElse(AccountFacts.OwnedFact.NONE)
+            .find(AccountFacts.ownedKey(accountId), AccountFacts.OwnedRestaurantsFact.class)
+            .orElse(AccountFacts.OwnedRestaurantsFact.NONE)
             .restaurantIds()) {
       kitchens
           .find(id)
-          .map(KitchenReader.Run::restaurant)
+          .map(RestaurantReader.ConfiguredRestaurant::restaurant)
           .filter(Restaurant::isListed)
           .ifPresent(restaurant -> names.add(restaurant.name()));
     }

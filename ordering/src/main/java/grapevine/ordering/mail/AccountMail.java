@@ -4,7 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.telling.Telling;
+import grapevine.ordering.notifications.Notification;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public enum AccountMail {
   void want(Hash128 call, String personId, String address, long atMillis, ForcedState state) {
     Action.want(
         new Task(
-            taskId(call), Task.Kind.MAIL, Telling.MAIL_SERVER, name(), address + " " + personId),
+            taskId(call), Task.Kind.MAIL, Notification.MAIL_SERVER, name(), address + " " + personId),
         atMillis,
         state);
   }

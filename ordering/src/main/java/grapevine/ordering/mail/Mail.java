@@ -1,6 +1,6 @@
 package grapevine.ordering.mail;
 
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 
 /**
  * One e-mail in plain text. It is written for each try, and never stored.
@@ -19,8 +19,8 @@ public record Mail(
     String stopUrl) {
   /** A line break in a restaurant's name must not begin another header. */
   public Mail {
-    fromName = TypedText.plain(fromName);
-    subject = TypedText.plain(subject);
+    fromName = TextCleaner.plain(fromName);
+    subject = TextCleaner.plain(subject);
   }
 
   /** That of the sender's address. */

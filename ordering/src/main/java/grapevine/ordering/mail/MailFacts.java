@@ -1,6 +1,6 @@
 package grapevine.ordering.mail;
 
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountFacts;
@@ -15,20 +15,20 @@ import java.util.stream.Stream;
 
 /**
  * The forced facts about mail, and their keys. They are on disks, so they must never change. Each
- * audience is an {@link Erased#audienceOf}, because these facts hold hashes of addresses.
+ * audience is an {@link ErasedValues#audienceOf}, because these facts hold hashes of addresses.
  */
 public final class MailFacts {
   private MailFacts() {}
 
   /** The address that a person has confirmed last, as in {@link MailKeys.Hashes}. */
-  record Confirmed(String address, String audience) {}
+  record ConfirmedAddress(String address, String audience) {}
 
   /**
    * Why a person's last mail has not gone to this address.
    *
    * @param hindrance null if a later mail was let through
    */
-  public record KeptBack(String address, Hindrance hindrance, long atMillis, String audience) {}
+  public record LastUnsent(String address, UnsentReason hindrance, long atMillis, String audience) {}
 
   /**
    * An account that has confirmed an address, and may have another by now. Each has a fact of its
@@ -36,13 +36,13 @@ public final class MailFacts {
    *
    * @param turn the one that has confirmed last has the highest
    */
-  private record Holder(String accountId, long turn, String audience) {
+  private record AddressOwner(String accountId, long turn, String audience) {
     static final int COUNT_MAX = 5;
-    static final Holder NOBODY = new Holder(null, 0, null);
+    static final AddressOwner NOBODY = new AddressOwner(null, 0, null);
   }
 
   /** It is never erased: the reader's wish has to outlive everybody who has given the address. */
-  record Stopped(boolean stopped) {}
+  record OptOut(boolean stopped) {}
 
   /**
    * The mails about one order that an unconfirmed mailbox may get.
@@ -50,9 +50,9 @@ public final class MailFacts {
    * @param tasks the id of one task for each occasion
    * @param refusedTask the last task that a limit has kept back, for {@code hindrance}; or null
    */
-  record Admitted(
-      SortedMap<String, String> tasks, String refusedTask, Hindrance hindrance, String audience) {
-    static final Admitted NONE = new Admitted(new TreeMap<>(), null, null, null);
+  record AllowedMails(
+      SortedMap<String, String> tasks, String refusedTask, UnsentReason hindrance, String audience) {
+    static final AllowedMails NONE = new AllowedMails(new TreeMap<>(), null, null, null);
   }
 
   static String confirmedKey(String personId) {
@@ -62,30 +62,30 @@ public final class MailFacts {
   /** The accounts that have confirmed an address, the last first. */
   static Stream<String> holders(String address, ForcedState state) {
     return places(address, state).stream()
-        .sorted(Comparator.comparingLong(Holder::turn).reversed())
-        .map(Holder::accountId)
+        .sorted(Comparator.comparingLong(AddressOwner::turn).reversed())
+        .map(AddressOwner::accountId)
         .filter(Objects::nonNull);
   }
 
   /** The account keeps its place, or takes that of the one that has confirmed longest ago. */
   static void addHolder(String address, String accountId, ForcedState state) {
-    List<Holder> places = places(address, state);
-    Comparator<Holder> byTurn = Comparator.comparingLong(Holder::turn);
-    Holder replaced =
+    List<AddressOwner> places = places(address, state);
+    Comparator<AddressOwner> byTurn = Comparator.comparingLong(AddressOwner::turn);
+    AddressOwner replaced =
         places.stream()
             .filter(holder -> accountId.equals(holder.accountId))
             .findFirst()
             .orElse(Collections.min(places, byTurn));
     state.keep(
         holderKey(address, places.indexOf(replaced)),
-        new Holder(
-            accountId, Collections.max(places, byTurn).turn + 1, Erased.audienceOf(accountId)));
+        new AddressOwner(
+            accountId, Collections.max(places, byTurn).turn + 1, ErasedValues.audienceOf(accountId)));
   }
 
-  private static List<Holder> places(String address, ForcedState state) {
-    return IntStream.range(0, Holder.COUNT_MAX)
+  private static List<AddressOwner> places(String address, ForcedState state) {
+    return IntStream.range(0, AddressOwner.COUNT_MAX)
         .mapToObj(
-            place -> state.find(holderKey(address, place), Holder.class).orElse(Holder.NOBODY))
+            place -> state.find(holderKey(address, place), AddressOwner.class).orElse(AddressOwner.NOBODY))
         .toList();
   }
 
@@ -107,6 +107,6 @@ public final class MailFacts {
 
   static <E extends Exception> boolean isStopped(String mailbox, AccountFacts.Source<E> facts)
       throws E {
-    return facts.find(stoppedKey(mailbox), Stopped.class).filter(Stopped::stopped).isPresent();
+    return facts.find(stoppedKey(mailbox), OptOut.class).filter(OptOut::stopped).isPresent();
   }
 }

@@ -3,8 +3,8 @@ package grapevine.ordering.mail;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.MacKey;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.accounts.Link;
-import grapevine.ordering.text.TypedEmail;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.text.EmailParser;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -36,14 +36,14 @@ public final class MailKeys {
   }
 
   public Hashes hashes(String address) {
-    return new Hashes(mac("address", address), mac("mailbox", TypedEmail.mailbox(address)));
+    return new Hashes(mac("address", address), mac("mailbox", EmailParser.mailbox(address)));
   }
 
   public String network(String network) {
     return mac("network", network);
   }
 
-  /** The secret of the {@link Link} that this task mails. */
+  /** The secret of the {@link OneTimeLink} that this task mails. */
   public String resetSecret(String taskId) {
     return mac("reset", taskId);
   }

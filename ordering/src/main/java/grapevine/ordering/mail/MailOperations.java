@@ -8,12 +8,12 @@ import java.util.List;
 public final class MailOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          new OperationType("admit-mail", AdmitMail.class).since(FeatureLevel.SIXTH),
-          new OperationType("note-kept-back", NoteKeptBack.class).since(FeatureLevel.SIXTH),
-          new OperationType("request-mail", RequestMail.class).since(FeatureLevel.SIXTH),
-          new OperationType("request-reset", RequestReset.class).since(FeatureLevel.SIXTH),
-          new OperationType("confirm-address", ConfirmAddress.class).since(FeatureLevel.SIXTH),
-          new OperationType("stop-mail", StopMail.class).since(FeatureLevel.SIXTH));
+          new OperationType("admit-mail", CheckMailRateLimit.class).since(FeatureLevel.SIXTH),
+          new OperationType("note-kept-back", RecordUnsentMail.class).since(FeatureLevel.SIXTH),
+          new OperationType("request-mail", RequestConfirmationMail.class).since(FeatureLevel.SIXTH),
+          new OperationType("request-reset", RequestPasswordReset.class).since(FeatureLevel.SIXTH),
+          new OperationType("confirm-address", ConfirmEmailAddress.class).since(FeatureLevel.SIXTH),
+          new OperationType("stop-mail", SetMailOptOut.class).since(FeatureLevel.SIXTH));
 
   private MailOperations() {}
 }

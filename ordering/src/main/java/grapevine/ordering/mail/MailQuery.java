@@ -1,5 +1,6 @@
 package grapevine.ordering.mail;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -18,13 +19,15 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
   record FoundRecipient(Recipient recipient, boolean mailIsOn) implements Answer {}
 
   /** For whoever has shown the link in a mail about this order. */
-  record GetOrderNews(String orderId) implements MailQuery<FoundOrderNews> {
-    public GetOrderNews {
+  @JsonTypeName("get-order-news")
+  record GetOrderStatusText(String orderId) implements MailQuery<FoundOrderStatusText> {
+    public GetOrderStatusText {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);
     }
   }
 
-  record FoundOrderNews(OrderNews news) implements Answer {}
+  @JsonTypeName("order-news")
+  record FoundOrderStatusText(OrderStatusText news) implements Answer {}
 
   /** The last mails, for operators. */
   record ListMails() implements MailQuery<FoundMails> {}

@@ -1,18 +1,18 @@
 package grapevine.ordering.mail;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.restaurants.KitchenReader;
-import grapevine.ordering.restaurants.ProfiledRestaurants;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
@@ -21,8 +21,8 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.takings.ReceiptReader;
-import grapevine.ordering.telling.Telling;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.text.TextCleaner;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +38,8 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         facts,
         new ReceiptReader(
             state,
-            OrderAnswers.once(facts),
-            new KitchenReader(state.uncached(), new RestaurantMemory(), catalogue),
+            OrderQueryHandler.once(facts),
+            new RestaurantReader(state.uncached(), new QueryCaches(), catalogue),
             catalogue));
   }
 
@@ -48,15 +48,15 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
       return new MailQuery.FoundRecipient(
           Recipient.read(get.person(), facts), facts.settings().sendsMail());
     }
-    if (query instanceof MailQuery.GetOrderNews get) {
+    if (query instanceof MailQuery.GetOrderStatusText get) {
       return news(get.orderId())
-          .<Answer>map(MailQuery.FoundOrderNews::new)
-          .orElseGet(OrderAnswers::unknown);
+          .<Answer>map(MailQuery.FoundOrderStatusText::new)
+          .orElseGet(OrderQueryHandler::unknown);
     }
     return new MailQuery.FoundMails(mails());
   }
 
-  Optional<OrderNews> news(String orderId) throws CommittedState.Outdated {
+  Optional<OrderStatusText> news(String orderId) throws CommittedState.Outdated {
     Optional<OrderReader.Found> found = receipts.orders().find(orderId);
     if (found.isEmpty()) {
       return Optional.empty();
@@ -69,7 +69,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
             .map(run -> run.restaurant().shownProfile().phone())
             .filter(text -> !text.isBlank())
             .orElse(null);
-    return Optional.of(OrderNews.of(order, receipts.of(order), phone));
+    return Optional.of(OrderStatusText.of(order, receipts.of(order), phone));
   }
 
   /**
@@ -78,12 +78,12 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
    */
   String siteName(boolean isConfirmed) throws CommittedState.Outdated {
     Optional<Restaurant> only =
-        new ShopReader(facts, receipts.kitchens(), new ProfiledRestaurants())
+        new ShopReader(facts, receipts.kitchens(), new RestaurantsWithProfile())
             .only()
-            .map(KitchenReader.Run::restaurant);
+            .map(RestaurantReader.ConfiguredRestaurant::restaurant);
     return only.isPresent() && (isConfirmed || isOperators(only.get().id()))
-        ? TypedText.plain(only.get().name())
-        : MailWriter.host(facts.settings());
+        ? TextCleaner.plain(only.get().name())
+        : MailComposer.host(facts.settings());
   }
 
   /** Any other owner could name a restaurant or a dish after an advertisement, and order it. */
@@ -101,7 +101,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         .committed()
         .newest(
             RowIndex.AUDIENCE,
-            Subjects.of(Telling.MAIL_SERVER),
+            IndexKeys.of(Notification.MAIL_SERVER),
             OperationKind.FACT,
             ListCursor.START,
             MAILS_MAX)

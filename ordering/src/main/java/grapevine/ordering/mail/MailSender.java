@@ -6,12 +6,12 @@ public interface MailSender {
   MailSender NONE =
       mail ->
           new Outcome(
-              Ending.NOT_NOW,
+              Status.NOT_NOW,
               "There is no mail server. Start every replica manager with --mail-server.");
 
   Outcome send(Mail mail);
 
-  enum Ending {
+  enum Status {
     TAKEN,
     /** The server has answered 4xx, or not at all. */
     NOT_NOW,
@@ -24,7 +24,7 @@ public interface MailSender {
   /**
    * @param note for the operator. It is stored, so it holds no address and no password
    */
-  record Outcome(Ending ending, String note) {
-    public static final Outcome TAKEN = new Outcome(Ending.TAKEN, "The mail server has taken it.");
+  record Outcome(Status ending, String note) {
+    public static final Outcome TAKEN = new Outcome(Status.TAKEN, "The mail server has taken it.");
   }
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
  * What is known of one person's address, and of the mail to it. Each field may be null.
  *
  * @param accountName null for a guest
- * @param confirmed as in {@link MailFacts.Confirmed}
+ * @param confirmed as in {@link MailFacts.ConfirmedAddress}
  */
 public record Recipient(
-    SetEmail email, String accountName, String confirmed, MailFacts.KeptBack keptBack) {
+    SetEmail email, String accountName, String confirmed, MailFacts.LastUnsent keptBack) {
   /** A deleted account has no address. */
   static Recipient read(String person, FactReader facts) throws CommittedState.Outdated {
     Optional<Account> account = facts.account(person);
@@ -25,15 +25,15 @@ public record Recipient(
         new ContactReader(facts).email(person).orElse(null),
         account.map(Account::name).orElse(null),
         facts
-            .find(MailFacts.confirmedKey(person), MailFacts.Confirmed.class)
-            .map(MailFacts.Confirmed::address)
+            .find(MailFacts.confirmedKey(person), MailFacts.ConfirmedAddress.class)
+            .map(MailFacts.ConfirmedAddress::address)
             .orElse(null),
-        facts.find(MailFacts.keptBackKey(person), MailFacts.KeptBack.class).orElse(null));
+        facts.find(MailFacts.keptBackKey(person), MailFacts.LastUnsent.class).orElse(null));
   }
 
   /** Only for somebody who has an address. */
-  public Addressee addressee(MailKeys keys) {
-    return new Addressee(email.person(), keys.hashes(email.email()), email.sender());
+  public HashedRecipient addressee(MailKeys keys) {
+    return new HashedRecipient(email.person(), keys.hashes(email.email()), email.sender());
   }
 
   public boolean isConfirmed(MailKeys keys) {
@@ -41,7 +41,7 @@ public record Recipient(
   }
 
   /** Why the last mail to the present address has not gone. */
-  public Optional<MailFacts.KeptBack> lastKeptBack(MailKeys keys) {
+  public Optional<MailFacts.LastUnsent> lastKeptBack(MailKeys keys) {
     return Optional.ofNullable(keptBack)
         .filter(last -> email != null && last.hindrance() != null)
         .filter(last -> last.address().equals(keys.hashes(email.email()).address()));

@@ -1,7 +1,7 @@
 package grapevine.ordering.messages;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.PageCursor;
 import grapevine.ordering.messages.MessageReader.Found;
@@ -91,17 +91,17 @@ record InboxReader(CommittedState committed, OrderReader orders) {
 
   private TreeSet<String> inboxesOf(Viewer viewer) throws CommittedState.Outdated {
     TreeSet<String> inboxes = new TreeSet<>();
-    inboxes.add(Threads.inboxOf(viewer.accountId()));
+    inboxes.add(ThreadNames.inboxOf(viewer.accountId()));
     if (viewer.deliversForAll()) {
-      inboxes.add(Threads.TO_COURIERS);
+      inboxes.add(ThreadNames.TO_COURIERS);
     }
-    long customer = Subjects.of(viewer.customerId());
+    long customer = IndexKeys.of(viewer.customerId());
     for (OperationRow row :
         committed.newest(
             RowIndex.SUBJECT, customer, OperationKind.ORDER, ListCursor.START, ORDERS)) {
       orders
           .of(row, Optional.of(viewer.customerId()))
-          .ifPresent(found -> inboxes.add(Threads.toCustomersOf(found.order().restaurantId())));
+          .ifPresent(found -> inboxes.add(ThreadNames.toCustomersOf(found.order().restaurantId())));
     }
     return inboxes;
   }
@@ -112,7 +112,7 @@ record InboxReader(CommittedState committed, OrderReader orders) {
     for (String inbox : inboxes) {
       rows.addAll(
           committed.newest(
-              RowIndex.AUDIENCE, Subjects.ofInbox(inbox), PostMessage.KIND, before, limit));
+              RowIndex.AUDIENCE, IndexKeys.ofInbox(inbox), PostMessage.KIND, before, limit));
     }
     rows.sort(CommittedState.NEWEST_FIRST);
     return rows.subList(0, Math.min(limit, rows.size()));
@@ -125,13 +125,13 @@ record InboxReader(CommittedState committed, OrderReader orders) {
   private TreeSet<String> read(Viewer viewer, List<OperationRow> rows)
       throws CommittedState.Outdated {
     long oldest = rows.stream().mapToLong(OperationRow::lamport).min().orElseThrow();
-    String inbox = Threads.inboxOf(viewer.accountId());
+    String inbox = ThreadNames.inboxOf(viewer.accountId());
     TreeSet<String> read = new TreeSet<>();
     ListCursor at = ListCursor.START;
     for (int looked = 0; looked < MARKS; looked += MARKS_AT_ONCE) {
       List<OperationRow> marks =
           committed.newest(
-              RowIndex.SUBJECT, Subjects.ofReads(inbox), MarkRead.KIND, at, MARKS_AT_ONCE);
+              RowIndex.SUBJECT, IndexKeys.ofReads(inbox), MarkRead.KIND, at, MARKS_AT_ONCE);
       for (OperationRow mark : marks) {
         mark.as(MarkRead.class)
             .filter(facts -> facts.inbox().equals(inbox))

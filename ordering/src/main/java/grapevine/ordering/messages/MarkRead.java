@@ -3,7 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
 import java.util.List;
@@ -16,7 +16,7 @@ public record MarkRead(String inbox, List<String> ids, long atMillis) implements
   public static final OperationKind KIND = new OperationKind(12, "messages_read");
   static final OperationType TYPE =
       new OperationType("mark-read", MarkRead.class)
-          .keyedBy(KIND, IndexedFields::inbox, Subjects::ofReads, inbox -> null);
+          .keyedBy(KIND, IndexedFields::inbox, IndexKeys::ofReads, inbox -> null);
 
   public MarkRead {
     Bounds.required("inbox", inbox, Bounds.THREAD_CHARS);

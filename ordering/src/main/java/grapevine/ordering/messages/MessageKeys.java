@@ -1,6 +1,6 @@
 package grapevine.ordering.messages;
 
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.IndexEntry;
 
 /**
@@ -11,11 +11,11 @@ import grapevine.ordering.state.IndexEntry;
  */
 public final class MessageKeys {
 
-  static final long BOARD = Subjects.of("board/notices");
+  static final long BOARD = IndexKeys.of("board/notices");
 
   private MessageKeys() {}
 
   public static long thread(String thread) {
-    return Subjects.of("thread/" + thread);
+    return IndexKeys.of("thread/" + thread);
   }
 }

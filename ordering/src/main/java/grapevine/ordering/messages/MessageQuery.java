@@ -1,5 +1,6 @@
 package grapevine.ordering.messages;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -32,8 +33,9 @@ public sealed interface MessageQuery<A extends Answer> extends Query<A> {
    * The roles in which the viewer may act on an order. If the viewer may not see the order, the
    * answer is the same as for an unknown order.
    */
-  record GetOrderPart(String orderId, Viewer viewer) implements MessageQuery<FoundOrderPart> {
-    public GetOrderPart {
+  @JsonTypeName("get-order-part")
+  record GetOrderRoles(String orderId, Viewer viewer) implements MessageQuery<FoundOrderRoles> {
+    public GetOrderRoles {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);
       Bounds.present("viewer", viewer);
     }
@@ -43,10 +45,11 @@ public sealed interface MessageQuery<A extends Answer> extends Query<A> {
    * @param actors the roles in which the viewer may act
    * @param review null while there is none
    */
-  record FoundOrderPart(
+  @JsonTypeName("order-part")
+  record FoundOrderRoles(
       String orderId, String restaurantId, OrderStatus status, List<Actor> actors, Review review)
       implements Answer {
-    public FoundOrderPart {
+    public FoundOrderRoles {
       actors = List.copyOf(actors);
     }
   }

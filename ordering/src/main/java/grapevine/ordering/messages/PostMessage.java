@@ -3,7 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.state.IndexEntry;
@@ -12,7 +12,7 @@ import grapevine.ordering.state.OperationKind;
 import java.util.Optional;
 
 /**
- * A message, with the ids of its thread and inbox, as {@link Threads} makes them.
+ * A message, with the ids of its thread and inbox, as {@link ThreadNames} makes them.
  *
  * @param inbox where it is unread at first; null if it is only in its thread
  * @param about an order or a restaurant, or null
@@ -52,7 +52,7 @@ public record PostMessage(
     if (fields.thread() == null) {
       return Optional.empty();
     }
-    Long audience = fields.inbox() == null ? null : Subjects.ofInbox(fields.inbox());
+    Long audience = fields.inbox() == null ? null : IndexKeys.ofInbox(fields.inbox());
     return Optional.of(
         new IndexEntry(KIND, MessageKeys.thread(fields.thread()), audience, fields.lamport()));
   }

@@ -1,14 +1,15 @@
 package grapevine.ordering.office;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPage;
-import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
-import grapevine.ordering.payments.Comparison;
-import grapevine.ordering.payments.MoneyCase;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 
@@ -22,8 +23,9 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   /**
    * @param text empty for all
    */
-  record SeekRestaurants(String text, String cursor) implements OfficeQuery<SoughtRestaurants> {
-    public SeekRestaurants {
+  @JsonTypeName("seek-restaurants")
+  record SearchRestaurants(String text, String cursor) implements OfficeQuery<RestaurantResults> {
+    public SearchRestaurants {
       require(text, cursor);
     }
   }
@@ -31,7 +33,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   /**
    * @param owner the name of the account; null if there is none, like address, postcode and phone
    */
-  record Entry(
+  record RestaurantResult(
       String id,
       String name,
       String address,
@@ -40,8 +42,9 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
       boolean listed,
       String owner) {}
 
-  record SoughtRestaurants(List<Entry> items, String nextCursor, int looked) implements Answer {
-    public SoughtRestaurants {
+  @JsonTypeName("sought-restaurants")
+  record RestaurantResults(List<RestaurantResult> items, String nextCursor, int looked) implements Answer {
+    public RestaurantResults {
       items = List.copyOf(items);
     }
   }
@@ -52,14 +55,16 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param text empty for all
    * @param approval for only the couriers who have it; else null
    */
-  record SeekAccounts(String text, Approval approval, String cursor)
-      implements OfficeQuery<SoughtAccounts> {
-    public SeekAccounts {
+  @JsonTypeName("seek-accounts")
+  record SearchAccounts(String text, CourierApproval approval, String cursor)
+      implements OfficeQuery<AccountResults> {
+    public SearchAccounts {
       require(text, cursor);
     }
   }
 
-  record SoughtAccounts(AccountPage page, int looked) implements Answer {}
+  @JsonTypeName("sought-accounts")
+  record AccountResults(AccountPage page, int looked) implements Answer {}
 
   /**
    * Orders, restaurant by restaurant, and the newest of each first.
@@ -68,18 +73,20 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param restaurantId null for all
    * @param sinceMillis leaves out orders that were due earlier
    */
-  record SeekOrders(String text, String restaurantId, long sinceMillis, String cursor)
-      implements OfficeQuery<SoughtOrders> {
-    public SeekOrders {
+  @JsonTypeName("seek-orders")
+  record SearchOrders(String text, String restaurantId, long sinceMillis, String cursor)
+      implements OfficeQuery<OrderResults> {
+    public SearchOrders {
       require(text, cursor);
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
     }
   }
 
   /** The open orders that are stuck for this reason, the oldest of each restaurant first. */
-  record SeekStuck(Stuck reason, long atMillis, String cursor)
-      implements OfficeQuery<SoughtOrders> {
-    public SeekStuck {
+  @JsonTypeName("seek-stuck")
+  record SearchStuckOrders(StuckReason reason, long atMillis, String cursor)
+      implements OfficeQuery<OrderResults> {
+    public SearchStuckOrders {
       Bounds.present("reason", reason);
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
     }
@@ -88,15 +95,17 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   /**
    * @param restaurantsLeft how many are still to be looked at, wholly or in part
    */
-  record SoughtOrders(OrderPage page, int looked, int restaurantsLeft) implements Answer {}
+  @JsonTypeName("sought-orders")
+  record OrderResults(OrderPage page, int looked, int restaurantsLeft) implements Answer {}
 
   /**
    * The orders whose money needs a person, the newest case first.
    *
    * @param restaurantId null for all
    */
-  record ListCases(String restaurantId, String cursor) implements OfficeQuery<FoundCases> {
-    public ListCases {
+  @JsonTypeName("list-cases")
+  record ListPaymentIssues(String restaurantId, String cursor) implements OfficeQuery<FoundPaymentIssues> {
+    public ListPaymentIssues {
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
     }
@@ -108,26 +117,28 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param unpaidPence as in {@link Order}
    * @param cases those that nobody has ticked off
    */
-  record Troubled(
+  record OrderWithIssues(
       String orderId,
       String restaurantId,
       String restaurantName,
       long unpaidPence,
       long sinceMillis,
-      List<MoneyCase> cases) {
-    public Troubled {
+      List<PaymentIssue> cases) {
+    public OrderWithIssues {
       cases = List.copyOf(cases);
     }
   }
 
-  record FoundCases(List<Troubled> items, String nextCursor) implements Answer {
-    public FoundCases {
+  @JsonTypeName("cases")
+  record FoundPaymentIssues(List<OrderWithIssues> items, String nextCursor) implements Answer {
+    public FoundPaymentIssues {
       items = List.copyOf(items);
     }
   }
 
-  record ListComparisons(String cursor) implements OfficeQuery<FoundComparisons> {
-    public ListComparisons {
+  @JsonTypeName("list-comparisons")
+  record ListReconciliations(String cursor) implements OfficeQuery<FoundReconciliations> {
+    public ListReconciliations {
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
     }
   }
@@ -137,10 +148,11 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param nextAtMillis null while a run is under way
    * @param failure the provider's words, if the last try has failed; else null
    */
-  record Compared(String account, Comparison.Report last, Long nextAtMillis, String failure) {}
+  record ReconciliationStatus(String account, Reconciliation.Report last, Long nextAtMillis, String failure) {}
 
-  record FoundComparisons(List<Compared> items, String nextCursor) implements Answer {
-    public FoundComparisons {
+  @JsonTypeName("comparisons")
+  record FoundReconciliations(List<ReconciliationStatus> items, String nextCursor) implements Answer {
+    public FoundReconciliations {
       items = List.copyOf(items);
     }
   }
@@ -150,8 +162,9 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    *
    * @param kind null for all
    */
-  record ListRecord(Deed.Kind kind, int limit, String cursor) implements OfficeQuery<FoundRecord> {
-    public ListRecord {
+  @JsonTypeName("list-record")
+  record ListAuditLog(AuditedAction.Kind kind, int limit, String cursor) implements OfficeQuery<FoundAuditLog> {
+    public ListAuditLog {
       Bounds.page(limit, cursor);
     }
   }
@@ -160,11 +173,12 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * The names are today's, so an erasure needs to change no entry. Null without an id, or if
    * erased.
    */
-  record NamedEntry(
-      String id, RecordEntry entry, String byName, String accountName, String restaurantName) {}
+  record NamedAuditEntry(
+      String id, AuditEntry entry, String byName, String accountName, String restaurantName) {}
 
-  record FoundRecord(List<NamedEntry> items, String nextCursor) implements Answer {
-    public FoundRecord {
+  @JsonTypeName("record")
+  record FoundAuditLog(List<NamedAuditEntry> items, String nextCursor) implements Answer {
+    public FoundAuditLog {
       items = List.copyOf(items);
     }
   }

@@ -1,31 +1,31 @@
 package grapevine.ordering.office;
 
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds stuck orders in the shortest list of open work that must have them. */
-final class StuckOrders extends OrderWalk<Listing> {
+final class StuckOrders extends OrderScan<WorkListEntry> {
   /** Each is read with its events. */
   private static final int ORDERS_MAX = 200;
 
   private static final ListCursor BEFORE_ALL = ListCursor.endOf(Long.MIN_VALUE);
 
   private final CommittedState committed;
-  private final OrderAnswers orders;
-  private final Stuck reason;
+  private final OrderQueryHandler orders;
+  private final StuckReason reason;
   private final long atMillis;
 
-  StuckOrders(CommittedState committed, OrderAnswers orders, OfficeQuery.SeekStuck query) {
+  StuckOrders(CommittedState committed, OrderQueryHandler orders, OfficeQuery.SearchStuckOrders query) {
     super(ORDERS_MAX);
     this.committed = committed;
     this.orders = orders;
@@ -34,31 +34,31 @@ final class StuckOrders extends OrderWalk<Listing> {
   }
 
   @Override
-  List<Listing> next(String restaurantId, ListCursor after, int limit)
+  List<WorkListEntry> next(String restaurantId, ListCursor after, int limit)
       throws CommittedState.Outdated {
     long list =
         switch (reason) {
-          case UNANSWERED -> Subjects.ofUnanswered();
-          case NO_COURIER -> Subjects.ofOffers(restaurantId);
-          case LATE -> Subjects.ofRestaurant(restaurantId);
+          case UNANSWERED -> IndexKeys.ofUnanswered();
+          case NO_COURIER -> IndexKeys.ofOffers(restaurantId);
+          case LATE -> IndexKeys.ofRestaurant(restaurantId);
         };
     ListCursor from = after == null ? BEFORE_ALL : after;
-    List<Listing> due = new ArrayList<>();
-    for (long part : List.of(list, Subjects.forLater(list))) {
+    List<WorkListEntry> due = new ArrayList<>();
+    for (long part : List.of(list, IndexKeys.forLater(list))) {
       due.addAll(
           committed.listed(new ListRange(part, from, reason.dueByMillis(atMillis), false), limit));
     }
-    due.sort(Comparator.comparing(Listing::place, ListCursor.OLDEST_FIRST));
+    due.sort(Comparator.comparing(WorkListEntry::place, ListCursor.OLDEST_FIRST));
     return due.subList(0, Math.min(limit, due.size()));
   }
 
   @Override
-  ListCursor placeOf(Listing listing) {
+  ListCursor placeOf(WorkListEntry listing) {
     return listing.place();
   }
 
   @Override
-  Optional<Order> sought(Listing listing) throws CommittedState.Outdated {
+  Optional<Order> sought(WorkListEntry listing) throws CommittedState.Outdated {
     return orders
         .find(listing.orderId())
         .filter(found -> reason.appliesTo(found, atMillis))

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 public record AdjustReservation(
     String orderId,
     int turn,
-    Reserved to,
+    ReservationLevel to,
     SortedMap<String, Long> left,
     boolean mayCancel,
     long atMillis)

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * @param arrival null, and then not written, when it is not on its way any more, and for orders
  *     that were placed at feature level 1
  * @param courierName null, and then not written, while no courier has it
- * @param doorNote as in {@link Privacy}
+ * @param doorNote as in {@link OrderPrivacy}
  * @param drivers null, and then not written, if the delivery is offered to all couriers at once
  * @param handedOver true if the restaurant has chosen the courier; else null, and not written
  * @param payment null, and then not written, if all that is known is that it is paid at the door
@@ -44,7 +44,7 @@ public record Order(
     int durability,
     String restaurantId,
     String restaurantName,
-    Service service,
+    FulfilmentType service,
     Postcode postcode,
     List<QuotedLine> lines,
     long subtotalPence,
@@ -60,11 +60,11 @@ public record Order(
     List<Event> events,
     String courier,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
-    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Arrival arrival,
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) ArrivalEstimate arrival,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         String courierName,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote,
-    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) DriverPolicy drivers,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean handedOver,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -107,18 +107,18 @@ public record Order(
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */
   public static Order placed(PlaceOrder facts, int durability) {
-    return of(facts, Paying.of(facts), facts.firstStatus(), false, durability, facts.firstEvents());
+    return of(facts, PaymentState.of(facts), facts.firstStatus(), false, durability, facts.firstEvents());
   }
 
   /** Makes an order from the operation that placed it and from its events. */
   public static Order of(
       PlaceOrder facts,
-      Paying paying,
+      PaymentState paying,
       OrderStatus status,
       boolean settled,
       int durability,
       List<Event> events) {
-    Privacy privacy = facts.privacyOrNone();
+    OrderPrivacy privacy = facts.privacyOrNone();
     return new Order(
         facts.orderId(),
         status.publicName(),
@@ -149,10 +149,10 @@ public record Order(
             : facts.timing().arrival(status, facts.placedAtMillis(), null),
         null,
         privacy.doorNote(),
-        privacy.drivers() == Drivers.PUBLIC ? null : privacy.drivers(),
+        privacy.drivers() == DriverPolicy.PUBLIC ? null : privacy.drivers(),
         null,
         OrderPayment.of(facts, paying, status),
-        Erased.CUSTOMER.equals(facts.customerId()) ? true : null);
+        ErasedValues.CUSTOMER.equals(facts.customerId()) ? true : null);
   }
 
   /** The same order with new values of {@code settled} and {@code durability}. */
@@ -183,7 +183,7 @@ public record Order(
   }
 
   /** The same order with another time of arrival; null when it is not on its way any more. */
-  public Order withArrival(Arrival expected) {
+  public Order withArrival(ArrivalEstimate expected) {
     Copy copy = new Copy();
     copy.arrival = expected;
     return copy.order();
@@ -334,8 +334,8 @@ public record Order(
   /**
    * The times as they were planned when the order was placed. Null if it has no time of arrival.
    */
-  public Timing timing() {
-    return Timing.placed(arrival, wantedAt, placedAtMillis());
+  public OrderTiming timing() {
+    return OrderTiming.placed(arrival, wantedAt, placedAtMillis());
   }
 
   /** Whether the restaurant has entered it for a caller. */
@@ -350,7 +350,7 @@ public record Order(
 
   /** When the order appears in the kitchen. */
   public long dueAtMillis() {
-    Timing timing = timing();
+    OrderTiming timing = timing();
     return timing != null && timing.dueAtMillis() != null ? timing.dueAtMillis() : placedAtMillis();
   }
 
@@ -368,7 +368,7 @@ public record Order(
 
   /** Whether only the restaurant's own people may have the delivery. */
   public boolean staysInHouse() {
-    return handedOver != null || drivers == Drivers.OWN;
+    return handedOver != null || drivers == DriverPolicy.OWN;
   }
 
   /** The same order with other words of the customer; see {@link OrderView}. */
@@ -414,7 +414,7 @@ public record Order(
     String readyAt = Order.this.readyAt;
     List<Event> events = Order.this.events;
     String courier = Order.this.courier;
-    Arrival arrival = Order.this.arrival;
+    ArrivalEstimate arrival = Order.this.arrival;
     String courierName = Order.this.courierName;
     String doorNote = Order.this.doorNote;
     Boolean handedOver = Order.this.handedOver;

@@ -1,6 +1,6 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.Fact;
@@ -23,7 +23,7 @@ public record OrderChange(
     OperationRow row,
     Operation event,
     OrderFacts.ClaimFact claim,
-    Reserved reserved,
+    ReservationLevel reserved,
     Payment book,
     WebhookFacts.Announced announced) {
 
@@ -38,7 +38,7 @@ public record OrderChange(
     return row.as(Operation.class)
         .flatMap(
             event ->
-                CanonicalHash.callIdOf(event.orderId())
+                DerivedIds.callIdOf(event.orderId())
                     .map(order -> new OrderChange(order, row, event, null, null, null, null)));
   }
 
@@ -55,7 +55,7 @@ public record OrderChange(
         .or(() -> reserving)
         .or(() -> paid)
         .or(() -> told)
-        .flatMap(CanonicalHash::callIdOf)
+        .flatMap(DerivedIds::callIdOf)
         .map(
             order ->
                 new OrderChange(

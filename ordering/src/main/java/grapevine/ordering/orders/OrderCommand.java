@@ -33,7 +33,7 @@ public record OrderCommand(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean paidOnline)
     implements OrderEvent {
   public OrderCommand {
-    if (!CommandRuling.isEverAllowed(kind, by)) {
+    if (!CommandAuthorization.isEverAllowed(kind, by)) {
       throw new IllegalArgumentException(by + " may not " + kind.word() + " an order");
     }
     Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
@@ -64,7 +64,7 @@ public record OrderCommand(
 
   @Override
   public OrderStatus target() {
-    return OrderMove.of(kind, by).map(OrderMove::to).orElse(OrderStatus.LOWEST);
+    return OrderTransition.of(kind, by).map(OrderTransition::to).orElse(OrderStatus.LOWEST);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** An operation that becomes an event in the history of an order. */
 public sealed interface OrderEvent extends Operation
-    permits OrderCommand, ShortenOrder, AdjustReservation, HandOver, PayAtDoor, RefundOrder {
+    permits OrderCommand, RemoveOrderItems, AdjustReservation, AssignDriver, PayAtDoor, RefundOrder {
   long atMillis();
 
   /** The status to join with the order's. The lowest changes nothing. */
@@ -26,11 +26,11 @@ public sealed interface OrderEvent extends Operation
       return Optional.empty();
     }
     Long ofCourier =
-        fields.deliveredBy() == null ? null : Subjects.ofDelivered(fields.deliveredBy());
+        fields.deliveredBy() == null ? null : IndexKeys.ofDelivered(fields.deliveredBy());
     Long audience =
-        "ACCEPT".equals(fields.commandKind()) ? Long.valueOf(Subjects.ofDeliveries()) : ofCourier;
+        "ACCEPT".equals(fields.commandKind()) ? Long.valueOf(IndexKeys.ofDeliveries()) : ofCourier;
     long at = fields.dueAtMillis() == null ? fields.atMillis() : fields.dueAtMillis();
-    return CanonicalHash.parseOrderId(fields.orderId())
+    return DerivedIds.parseOrderId(fields.orderId())
         .map(id -> new IndexEntry(OperationKind.ORDER_EVENT, id.high(), audience, at));
   }
 }

@@ -1,8 +1,8 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.payments.Payment;
 import java.util.List;
 import java.util.Optional;
@@ -37,12 +37,12 @@ public final class OrderFacts {
      * @param quarter a quarter of this day
      */
     public int taken(long quarter) {
-      return orders.getOrDefault(Quarter.inDay(quarter), 0);
+      return orders.getOrDefault(QuarterHour.inDay(quarter), 0);
     }
 
     QuartersFact plus(long quarter, int count) {
       QuartersFact changed = new QuartersFact(orders);
-      changed.orders.merge(Quarter.inDay(quarter), count, Integer::sum);
+      changed.orders.merge(QuarterHour.inDay(quarter), count, Integer::sum);
       return changed;
     }
   }
@@ -61,7 +61,7 @@ public final class OrderFacts {
   }
 
   /**
-   * @param day as {@link Quarter#dayOf} counts it
+   * @param day as {@link QuarterHour#dayOf} counts it
    */
   public static String quartersKey(String restaurantId, long day) {
     return ForcedFacts.key("quarters", restaurantId, Long.toString(day));
@@ -89,8 +89,8 @@ public final class OrderFacts {
    */
   public static List<Long> keysOf(String orderId) {
     return List.of(
-        Subjects.ofOrder(CanonicalHash.callIdOf(orderId).orElseThrow()),
-        Subjects.ofFact(claimKey(orderId)).high(),
-        Subjects.ofFact(Payment.key(orderId)).high());
+        IndexKeys.ofOrder(DerivedIds.callIdOf(orderId).orElseThrow()),
+        IndexKeys.ofFact(claimKey(orderId)).high(),
+        IndexKeys.ofFact(Payment.key(orderId)).high());
   }
 }

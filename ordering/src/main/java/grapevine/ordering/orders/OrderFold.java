@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Timing;
+import grapevine.ordering.OrderTiming;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +34,13 @@ public final class OrderFold {
    * @param timing null if the order has no time of arrival
    * @param events the oldest first
    */
-  static Order after(Order before, OrderStatus status, Timing timing, List<OrderEvent> events) {
+  static Order after(Order before, OrderStatus status, OrderTiming timing, List<OrderEvent> events) {
     Map<Integer, Integer> left = new HashMap<>();
     Map<Integer, Integer> corrected = new HashMap<>();
     List<OrderCommand> completions = new ArrayList<>();
     Order order = before.after(status, events.stream().map(OrderEvent::event).toList());
     for (OrderEvent event : events) {
-      if (event instanceof ShortenOrder shorten) {
+      if (event instanceof RemoveOrderItems shorten) {
         Map<Integer, Integer> into = shorten.byOperator() == null ? left : corrected;
         shorten.lines().forEach(line -> into.merge(line.line(), line.quantity(), Math::min));
       } else if (event instanceof OrderCommand command) {

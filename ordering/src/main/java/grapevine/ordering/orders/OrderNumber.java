@@ -1,8 +1,8 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.text.TextCleaner;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -28,11 +28,11 @@ public final class OrderNumber {
   private OrderNumber() {}
 
   /**
-   * @param orderId the id of an order, as {@link CanonicalHash#orderId} makes it
+   * @param orderId the id of an order, as {@link DerivedIds#orderId} makes it
    */
   public static String of(String orderId) {
     Hash128 hash =
-        CanonicalHash.parseOrderId(orderId)
+        DerivedIds.parseOrderId(orderId)
             .orElseThrow(() -> new IllegalArgumentException("not the id of an order"));
     int numbers = LETTERS.length() * LETTERS.length() * DIGITS;
     int number = (int) Long.remainderUnsigned(hash.high(), numbers);
@@ -47,7 +47,7 @@ public final class OrderNumber {
 
   /** The number that was meant by kd471, KD-471 or #kd 471. Empty if the text is no number. */
   public static Optional<String> parse(String typed) {
-    Matcher number = TYPED.matcher(TypedText.plain(typed));
+    Matcher number = TYPED.matcher(TextCleaner.plain(typed));
     return number.matches()
         ? Optional.of(number.group(1).toUpperCase(Locale.ROOT) + " " + number.group(2))
         : Optional.empty();

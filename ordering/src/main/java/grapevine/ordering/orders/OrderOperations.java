@@ -12,14 +12,14 @@ public final class OrderOperations {
       List.of(
           PlaceOrder.TYPE,
           event("order-command", OrderCommand.class),
-          event("shorten-order", ShortenOrder.class),
-          event("hand-over", HandOver.class).since(FeatureLevel.SIXTH),
+          event("shorten-order", RemoveOrderItems.class),
+          event("hand-over", AssignDriver.class).since(FeatureLevel.SIXTH),
           event("pay-at-door", PayAtDoor.class).since(FeatureLevel.SIXTH),
           event("refund-order", RefundOrder.class).since(FeatureLevel.SIXTH),
-          event("start-telling", StartTelling.class).since(FeatureLevel.SIXTH),
+          event("start-telling", StartNotifications.class).since(FeatureLevel.SIXTH),
           event("adjust-reservation", AdjustReservation.class).since(FeatureLevel.SIXTH),
-          new OperationType("reserve-places", ReservePlaces.class).since(FeatureLevel.SIXTH),
-          new OperationType("set-quarter-limit", SetQuarterLimit.class)
+          new OperationType("reserve-places", ReserveSlots.class).since(FeatureLevel.SIXTH),
+          new OperationType("set-quarter-limit", SetSlotCapacity.class)
               .since(FeatureLevel.ABOVE_FIRST));
 
   private OrderOperations() {}

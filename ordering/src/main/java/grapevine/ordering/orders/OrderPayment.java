@@ -5,7 +5,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ import java.util.List;
  * @param url the provider's page, while the customer can pay there
  * @param payBy when the order ends if it is still unpaid; null if it is not waiting for that
  * @param openedAt when an order that was to be paid online reached the kitchen
- * @param dispute as in {@link Statement}
+ * @param dispute as in {@link ProviderStatus}
  * @param handedOverAsPaid true if all who completed the order saw it as paid online; else null
  * @param collectedPence what was collected at the door before an operator corrected the order; null
  *     without a correction
@@ -59,20 +59,20 @@ public record OrderPayment(
   }
 
   /** Null if nothing is known but that the order is paid at the door. */
-  static OrderPayment of(PlaceOrder placed, Paying paying, OrderStatus status) {
+  static OrderPayment of(PlaceOrder placed, PaymentState paying, OrderStatus status) {
     PaymentMethod chosen = placed.billing() == null ? null : placed.billing().method();
     Payment book = paying.book();
     if (chosen == null && book == null) {
       return null;
     }
-    Statement said = book == null ? null : book.statement();
+    ProviderStatus said = book == null ? null : book.statement();
     boolean isWaiting = status == OrderStatus.AWAITING_PAYMENT;
     boolean isCovered = book != null && paying.atDoor() == null && !paying.isHidden();
     return new OrderPayment(
         paying.atDoor() == null ? chosen : paying.atDoor().method(),
         paying.isOnline() ? online(book) : null,
         isCovered ? book.coveredPence() : 0,
-        said != null && said.stage() == Statement.Stage.TAKEN ? said.takenPence() : 0,
+        said != null && said.stage() == ProviderStatus.Stage.TAKEN ? said.takenPence() : 0,
         isWaiting && said != null ? said.url() : null,
         isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
         paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
@@ -119,7 +119,7 @@ public record OrderPayment(
   }
 
   private static Online online(Payment book) {
-    return switch (book == null ? Statement.Stage.OPEN : book.stage()) {
+    return switch (book == null ? ProviderStatus.Stage.OPEN : book.stage()) {
       case OPEN -> Online.UNPAID;
       case HELD -> book.releases() ? Online.RELEASING : Online.HELD;
       case TAKEN -> Online.TAKEN;

@@ -1,17 +1,17 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookEvent;
@@ -43,17 +43,17 @@ public record OrderProgress(
     List<Event> events,
     OrderStatus ofEvents,
     Claim claim,
-    Reserved reserved,
-    Paying paying,
-    Announcing announcing,
+    ReservationLevel reserved,
+    PaymentState paying,
+    AnnouncementState announcing,
     long rowsHash,
     int bytes) {
 
-  private static final long DELIVERIES = Subjects.ofDeliveries();
-  private static final long UNANSWERED = Subjects.ofUnanswered();
-  private static final long BOOKS_BEHIND = Subjects.ofBooksBehind();
-  private static final long UNANNOUNCED = Subjects.ofUnannounced();
-  private static final long TO_ADJUST = Subjects.ofAdjustments();
+  private static final long DELIVERIES = IndexKeys.ofDeliveries();
+  private static final long UNANSWERED = IndexKeys.ofUnanswered();
+  private static final long BOOKS_BEHIND = IndexKeys.ofBooksBehind();
+  private static final long UNANNOUNCED = IndexKeys.ofUnannounced();
+  private static final long TO_ADJUST = IndexKeys.ofAdjustments();
 
   /** While a delivery can be claimed. */
   public static final Set<OrderStatus> OFFERED =
@@ -84,7 +84,7 @@ public record OrderProgress(
     }
 
     boolean isDelivery() {
-      return facts != null && facts.service() == Service.DELIVERY;
+      return facts != null && facts.service() == FulfilmentType.DELIVERY;
     }
   }
 
@@ -106,14 +106,14 @@ public record OrderProgress(
   public static Optional<OrderProgress> of(CallId order, List<OperationRow> rows) {
     List<OrderChange> changes = new ArrayList<>();
     OperationRow placed = null;
-    StartTelling start = null;
+    StartNotifications start = null;
     for (OperationRow row : rows) {
       if (row.callId().equals(order) && row.indexEntry().kind() == OperationKind.ORDER) {
         placed = row;
       }
       // Two orders can have the same first half of their call ids.
       OrderChange change = OrderChange.of(row).filter(it -> it.order().equals(order)).orElse(null);
-      if (change != null && change.event() instanceof StartTelling found) {
+      if (change != null && change.event() instanceof StartNotifications found) {
         start = found;
       } else if (change != null) {
         changes.add(change);
@@ -129,7 +129,7 @@ public record OrderProgress(
     return Optional.of(progress);
   }
 
-  private static OrderProgress placed(OperationRow row, StartTelling start) {
+  private static OrderProgress placed(OperationRow row, StartNotifications start) {
     Optional<PlaceOrder> facts = row.as(PlaceOrder.class);
     return new OrderProgress(
         new Placed(row.callId(), row.indexEntry(), row.dot(), facts.orElse(null)),
@@ -137,8 +137,8 @@ public record OrderProgress(
         facts.map(PlaceOrder::firstStatus).orElse(OrderStatus.PLACED),
         null,
         null,
-        facts.map(Paying::of).orElse(Paying.NOT_ONLINE),
-        facts.map(order -> Announcing.of(order, start)).orElse(Announcing.NOTHING),
+        facts.map(PaymentState::of).orElse(PaymentState.NOT_ONLINE),
+        facts.map(order -> AnnouncementState.of(order, start)).orElse(AnnouncementState.NOTHING),
         row.contentHash(),
         row.body().length());
   }
@@ -155,7 +155,7 @@ public record OrderProgress(
   }
 
   /**
-   * With one more event, or with the newest of one of its facts. A {@link StartTelling} needs the
+   * With one more event, or with the newest of one of its facts. A {@link StartNotifications} needs the
    * earlier events, so only {@link #of} takes it.
    */
   public OrderProgress after(OrderChange change) {
@@ -195,7 +195,7 @@ public record OrderProgress(
   /** The order as people see it, without the name of its courier. */
   Order order(boolean isSettled, int durability) {
     PlaceOrder facts = placed.facts;
-    Paying shown = shownPaying();
+    PaymentState shown = shownPaying();
     List<Order.Event> first = new ArrayList<>(facts.firstEvents());
     shown.event().ifPresent(first::add);
     Order order =
@@ -216,7 +216,7 @@ public record OrderProgress(
   /** The call ids of the facts that {@link #order} needs. Most orders have no book. */
   List<CallId> shownFacts() {
     List<CallId> facts = new ArrayList<>();
-    String orderId = CanonicalHash.orderId(Hash128.of(placed.order));
+    String orderId = DerivedIds.orderId(Hash128.of(placed.order));
     facts.add(Fact.callId(OrderFacts.claimKey(orderId)));
     if (hasBook()) {
       facts.add(Fact.callId(Payment.key(orderId)));
@@ -225,7 +225,7 @@ public record OrderProgress(
   }
 
   /** Without a book that is left over from a replaced variant of the order (R10). */
-  Paying shownPaying() {
+  PaymentState shownPaying() {
     return hasBook() ? paying : paying.withoutBook();
   }
 
@@ -251,13 +251,13 @@ public record OrderProgress(
   /** The hand-over that counts. Empty if there is none, or the restaurant has taken it back. */
   private Optional<Event> handOver() {
     return events.stream()
-        .filter(event -> event.operation instanceof HandOver)
+        .filter(event -> event.operation instanceof AssignDriver)
         .max(BY_LAMPORT)
         .filter(event -> driverOf(event) != null);
   }
 
   private static String driverOf(Event handOver) {
-    return ((HandOver) handOver.operation).driver();
+    return ((AssignDriver) handOver.operation).driver();
   }
 
   /** Whether it is a delivery that waits for a courier. */
@@ -274,26 +274,26 @@ public record OrderProgress(
   }
 
   /** What the order should have of its reservation (invariant 31). */
-  public Reserved rightlyReserved() {
+  public ReservationLevel rightlyReserved() {
     if (!status().isLost()) {
-      return Reserved.ALL;
+      return ReservationLevel.ALL;
     }
     // An adjustment is an event only if the kitchen began too late: another order had the portions.
     boolean isCooked =
         events.stream().anyMatch(event -> COOKED.contains(event.operation.target()))
             && !has(AdjustReservation.class);
-    return isCooked ? Reserved.PORTIONS : Reserved.NOTHING;
+    return isCooked ? ReservationLevel.PORTIONS : ReservationLevel.NOTHING;
   }
 
   /** An order that stands in any list stands in one of these, under the time of its own row. */
   public static List<Long> listsAtDueTime(IndexEntry order) {
     long board = Objects.requireNonNullElse(order.audience(), UNANSWERED);
-    return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, board, Subjects.forLater(board));
+    return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, board, IndexKeys.forLater(board));
   }
 
   /** Where the order stands now: nowhere, once it is finished and nothing has to follow it. */
-  public List<Listing> listings() {
-    List<Listing> listings = new ArrayList<>();
+  public List<WorkListEntry> listings() {
+    List<WorkListEntry> listings = new ArrayList<>();
     long dueAtMillis = placed.indexEntry.atMillis();
     if (reserved != null && reserved != rightlyReserved()) {
       listings.add(listing(TO_ADJUST, dueAtMillis, null));
@@ -306,7 +306,7 @@ public record OrderProgress(
     if (!news.isEmpty()) {
       long version = news.stream().mapToLong(WebhookEvent::mark).sum();
       listings.add(
-          new Listing(UNANNOUNCED, new ListCursor(dueAtMillis, placed.order), version, null));
+          new WorkListEntry(UNANNOUNCED, new ListCursor(dueAtMillis, placed.order), version, null));
     }
     if (status.isFinal() || paying.isHidden()) {
       return listings;
@@ -320,29 +320,29 @@ public record OrderProgress(
     }
     Event handed = handOver().orElse(null);
     if (handed != null) {
-      listings.add(listing(Subjects.ofCourier(driverOf(handed)), handed.indexedAtMillis, null));
+      listings.add(listing(IndexKeys.ofCourier(driverOf(handed)), handed.indexedAtMillis, null));
     } else if (claim != null) {
-      listings.add(listing(Subjects.ofCourier(claim.courier), claim.forced, null));
+      listings.add(listing(IndexKeys.ofCourier(claim.courier), claim.forced, null));
     } else if (isOffered()) {
       offerToAll(placed.facts, dueAtMillis, listings);
-      listings.add(whenDue(Subjects.ofOffers(placed.facts.restaurantId()), dueAtMillis, null));
+      listings.add(whenDue(IndexKeys.ofOffers(placed.facts.restaurantId()), dueAtMillis, null));
     }
     return listings;
   }
 
-  private void offerToAll(PlaceOrder order, long dueAtMillis, List<Listing> listings) {
+  private void offerToAll(PlaceOrder order, long dueAtMillis, List<WorkListEntry> listings) {
     long offeredAtMillis = acceptedAtMillis(dueAtMillis);
-    Drivers drivers = order.privacyOrNone().drivers();
-    if (drivers == Drivers.PUBLIC) {
+    DriverPolicy drivers = order.privacyOrNone().drivers();
+    if (drivers == DriverPolicy.PUBLIC) {
       listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
       for (long area : areas(order)) {
         listings.add(whenDue(area, offeredAtMillis, order.pickUp()));
       }
-    } else if (drivers == Drivers.OWN_FIRST) {
+    } else if (drivers == DriverPolicy.OWN_FIRST) {
       long atMillis = Math.max(offeredAtMillis, drivers.publicAtMillis(dueAtMillis));
-      listings.add(listing(Subjects.forLater(DELIVERIES), atMillis, null));
+      listings.add(listing(IndexKeys.forLater(DELIVERIES), atMillis, null));
       for (long area : areas(order)) {
-        listings.add(listing(Subjects.forLater(area), atMillis, order.pickUp()));
+        listings.add(listing(IndexKeys.forLater(area), atMillis, order.pickUp()));
       }
     }
   }
@@ -366,16 +366,16 @@ public record OrderProgress(
     if (order.district() == null) {
       return List.of(cell);
     }
-    long inDistrict = Subjects.ofOffersIn(order.district());
+    long inDistrict = IndexKeys.ofOffersIn(order.district());
     return order.pickUp() == null ? List.of(inDistrict) : List.of(cell, inDistrict);
   }
 
-  private Listing whenDue(long list, long atMillis, Position pickUp) {
-    return listing(placed.isForLater() ? Subjects.forLater(list) : list, atMillis, pickUp);
+  private WorkListEntry whenDue(long list, long atMillis, Position pickUp) {
+    return listing(placed.isForLater() ? IndexKeys.forLater(list) : list, atMillis, pickUp);
   }
 
-  private Listing listing(long list, long atMillis, Position pickUp) {
+  private WorkListEntry listing(long list, long atMillis, Position pickUp) {
     long version = rowsHash + paying.bookHash() + (claim == null ? 0 : claim.forced);
-    return new Listing(list, new ListCursor(atMillis, placed.order), version, pickUp);
+    return new WorkListEntry(list, new ListCursor(atMillis, placed.order), version, pickUp);
   }
 }

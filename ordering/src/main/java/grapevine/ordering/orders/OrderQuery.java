@@ -5,16 +5,16 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Vat;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.util.List;
 
 /** Queries about baskets and orders, and their answers. */
@@ -57,7 +57,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       long atMillis,
       boolean thorough,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
-      implements OrderQuery<Prepared> {
+      implements OrderQuery<PreparedOrder> {
     public PrepareOrder(
         String orderId, String customerId, QuoteRequest request, long atMillis, boolean thorough) {
       this(orderId, customerId, request, atMillis, thorough, null);
@@ -88,16 +88,17 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param personal true if {@code announced} can differ for another customer; else null, and not
    *     written
    */
-  record Prepared(
+  @JsonTypeName("prepared")
+  record PreparedOrder(
       Order existing,
       Hash128 existingRequestHash,
       Quote quote,
       String restaurantName,
       boolean mustBeForced,
-      @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
+      @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUsageLimit voucherUse,
       @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
       @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
+      @JsonInclude(JsonInclude.Include.NON_NULL) DriverPolicy drivers,
       @JsonInclude(JsonInclude.Include.NON_NULL) String district,
       @JsonInclude(JsonInclude.Include.NON_NULL) Vat vat,
       @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment,
@@ -134,7 +135,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   /**
    * A customer's own orders, newest first.
    *
-   * @param loggedIn true to include those of {@link Privacy#byAccount}; else null, and not written
+   * @param loggedIn true to include those of {@link OrderPrivacy#byAccount}; else null, and not written
    */
   record ListOrders(
       String customerId,
@@ -159,7 +160,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param atMillis open orders for later than this time are left out; null, and then not written,
    *     to leave out none
    */
-  record ListInbox(
+  @JsonTypeName("list-inbox")
+  record ListKitchenOrders(
       String restaurantId,
       Viewer viewer,
       boolean openOnly,
@@ -168,12 +170,12 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean later,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis)
       implements OrderQuery<FoundOrders> {
-    public ListInbox(
+    public ListKitchenOrders(
         String restaurantId, Viewer viewer, boolean openOnly, int limit, String cursor) {
       this(restaurantId, viewer, openOnly, limit, cursor, null, null);
     }
 
-    public ListInbox {
+    public ListKitchenOrders {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.present("viewer", viewer);
       Bounds.page(limit, cursor);
@@ -188,7 +190,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   /** Where an order's book says that its money stands. Needs feature level 6. */
   record GetPaymentStage(String orderId) implements OrderQuery<FoundPaymentStage> {
     public GetPaymentStage {
-      CanonicalHash.requireOrderId(orderId);
+      DerivedIds.requireOrderId(orderId);
     }
   }
 
@@ -197,7 +199,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param isBeingTaken whether the book has decided to take its hold. The outbox then asks the
    *     provider until the hold has ended
    */
-  record FoundPaymentStage(Statement.Stage stage, boolean isBeingTaken) implements Answer {}
+  record FoundPaymentStage(ProviderStatus.Stage stage, boolean isBeingTaken) implements Answer {}
 
   /** What has to happen to an order's reservation. Needs feature level 6. */
   record GetAdjustment(String orderId) implements OrderQuery<FoundAdjustment> {
@@ -231,7 +233,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record FoundBasket(Basket basket) implements Answer {}
+  record FoundBasket(ReorderBasket basket) implements Answer {}
 
   /**
    * The quarters of an hour between two times for which a restaurant takes orders.

@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads orders from one committed state: live ones from memory, and others from their rows. */
-public record OrderReader(CommittedState committed, Safety safety) {
+public record OrderReader(CommittedState committed, Durability safety) {
   /** How safely the shown data is stored. */
-  public record Safety(VectorTimestamp settled, int durability) {
+  public record Durability(VectorTimestamp settled, int durability) {
     public boolean isSettled(Dot dot) {
       return dot.origin().equals(MemberId.FORCED)
           ? settled.forced() >= dot.n()
@@ -27,7 +27,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
   /**
    * An order, with data that clients do not see.
    *
-   * @param version as in a {@link grapevine.ordering.state.Listing}
+   * @param version as in a {@link grapevine.ordering.state.WorkListEntry}
    */
   public record Found(Order order, OrderProgress progress, long version) {
     public OrderStatus exactStatus() {
@@ -43,7 +43,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
       return progress.placed().facts();
     }
 
-    public Paying paying() {
+    public PaymentState paying() {
       return progress.shownPaying();
     }
 
@@ -58,8 +58,8 @@ public record OrderReader(CommittedState committed, Safety safety) {
     /**
      * @param owner the account that owns the restaurant; null if nobody does, or it does not matter
      */
-    public OrderRights rights(String owner) {
-      return OrderRights.of(order, owner, customerId(), placed().privacyOrNone().byAccount());
+    public OrderPermissions rights(String owner) {
+      return OrderPermissions.of(order, owner, customerId(), placed().privacyOrNone().byAccount());
     }
 
     /** Whether the holder of its customer id may see it, with or without a login. */
@@ -76,7 +76,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
 
   /** For callers that show no durability. */
   public static OrderReader once(CommittedState state) {
-    return new OrderReader(state, new Safety(state.timestamps().settled(), 1));
+    return new OrderReader(state, new Durability(state.timestamps().settled(), 1));
   }
 
   /** Finds an order of this customer. Empty if it belongs to another customer. */
@@ -86,7 +86,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
 
   /** Finds an order of any customer. */
   public Optional<Found> find(String orderId) throws CommittedState.Outdated {
-    Optional<CallId> id = CanonicalHash.callIdOf(orderId);
+    Optional<CallId> id = DerivedIds.callIdOf(orderId);
     if (id.isEmpty()) {
       return Optional.empty();
     }
@@ -104,7 +104,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
     return progress(row, committed).flatMap(state -> found(state, customerId));
   }
 
-  /** As {@link Paying#isHidden}, for the row of an order. */
+  /** As {@link PaymentState#isHidden}, for the row of an order. */
   public static boolean isHidden(OperationRow row, CommittedState committed)
       throws CommittedState.Outdated {
     // Most orders are not paid online, so their events need not be read.
@@ -121,7 +121,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
       return live;
     }
     List<OperationRow> rows = new ArrayList<>(List.of(row));
-    rows.addAll(committed.ofSubject(Subjects.ofOrder(row.callId()), OperationKind.ORDER_EVENT));
+    rows.addAll(committed.ofSubject(IndexKeys.ofOrder(row.callId()), OperationKind.ORDER_EVENT));
     return committed.fold(row.callId(), rows, OrderProgress::shownFacts);
   }
 

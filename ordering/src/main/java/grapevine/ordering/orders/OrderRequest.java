@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 
@@ -15,12 +15,12 @@ import java.util.List;
  * any price. {@code deliverTo} is needed only for DELIVERY, which the front end checks.
  *
  * @param wantedAt as in {@link QuoteRequest}
- * @param doorNote as in {@link Privacy}
+ * @param doorNote as in {@link OrderPrivacy}
  * @param paymentMethod null, and then not written, to pay at the door without saying how
  */
 public record OrderRequest(
     String restaurantId,
-    Service service,
+    FulfilmentType service,
     String postcode,
     List<BasketLine> lines,
     String voucher,
@@ -48,7 +48,7 @@ public record OrderRequest(
   @JsonCreator
   static OrderRequest ofJson(
       @JsonProperty("restaurantId") String restaurantId,
-      @JsonProperty("service") Service service,
+      @JsonProperty("service") FulfilmentType service,
       @JsonProperty("postcode") String postcode,
       @JsonProperty("lines") List<BasketLine> lines,
       @JsonProperty("voucher") String voucher,

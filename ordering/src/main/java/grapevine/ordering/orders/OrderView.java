@@ -36,7 +36,7 @@ public enum OrderView {
           .collect(Collectors.toUnmodifiableSet());
 
   /**
-   * @param actors as {@link OrderRights} gives them
+   * @param actors as {@link OrderPermissions} gives them
    */
   public static OrderView of(Viewer viewer, Collection<Actor> actors) {
     if (viewer.is(Role.OPERATOR) || actors.contains(Actor.CUSTOMER)) {

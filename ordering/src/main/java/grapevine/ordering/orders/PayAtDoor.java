@@ -1,6 +1,6 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentMethod;
 
@@ -12,7 +12,7 @@ import grapevine.ordering.payments.PaymentMethod;
  */
 public record PayAtDoor(String orderId, PaymentMethod method, long atMillis) implements OrderEvent {
   public PayAtDoor {
-    CanonicalHash.requireOrderId(orderId);
+    DerivedIds.requireOrderId(orderId);
     if (method == PaymentMethod.ONLINE) {
       throw new IllegalArgumentException("method must be CASH or CARD_AT_DOOR");
     }

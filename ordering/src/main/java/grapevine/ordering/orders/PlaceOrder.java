@@ -4,15 +4,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Position;
@@ -20,7 +20,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record PlaceOrder(
     long placedAtMillis,
     String restaurantId,
     String restaurantName,
-    Service service,
+    FulfilmentType service,
     Postcode postcode,
     List<QuotedLine> lines,
     long subtotalPence,
@@ -59,11 +59,11 @@ public record PlaceOrder(
     String voucher,
     DeliverTo deliverTo,
     String note,
-    @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
+    @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUsageLimit voucherUse,
+    @JsonInclude(JsonInclude.Include.NON_NULL) OrderTiming timing,
     @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
     @JsonInclude(JsonInclude.Include.NON_NULL) String district,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy,
+    @JsonInclude(JsonInclude.Include.NON_NULL) OrderPrivacy privacy,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
     @JsonInclude(JsonInclude.Include.NON_NULL) Billing billing,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
@@ -112,8 +112,8 @@ public record PlaceOrder(
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis());
   }
 
-  public Privacy privacyOrNone() {
-    return privacy == null ? Privacy.NONE : privacy;
+  public OrderPrivacy privacyOrNone() {
+    return privacy == null ? OrderPrivacy.NONE : privacy;
   }
 
   @Override
@@ -156,7 +156,7 @@ public record PlaceOrder(
   // The order id must come from this call id. Otherwise two updates could place the same order.
   @Override
   public boolean isPossible(CallId callId) {
-    return CanonicalHash.orderId(Hash128.of(callId)).equals(orderId)
+    return DerivedIds.orderId(Hash128.of(callId)).equals(orderId)
         && customerId != null
         && restaurantId != null
         && lines.stream().allMatch(line -> line.itemId() != null && line.quantity() > 0);
@@ -166,14 +166,14 @@ public record PlaceOrder(
     if (fields.customerId() == null || fields.placedAtMillis() == null) {
       return Optional.empty();
     }
-    String derived = CanonicalHash.orderId(Hash128.of(fields.callId()));
+    String derived = DerivedIds.orderId(Hash128.of(fields.callId()));
     // The order id must come from this call id. Otherwise two updates could place the same order.
     return derived.equals(fields.orderId())
         ? Optional.of(
             new IndexEntry(
                 OperationKind.ORDER,
-                Subjects.of(fields.customerId()),
-                fields.restaurantId() == null ? null : Subjects.ofRestaurant(fields.restaurantId()),
+                IndexKeys.of(fields.customerId()),
+                fields.restaurantId() == null ? null : IndexKeys.ofRestaurant(fields.restaurantId()),
                 fields.dueAtMillis() == null ? fields.placedAtMillis() : fields.dueAtMillis()))
         : Optional.empty();
   }

@@ -2,13 +2,13 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.restaurants.DishFacts;
+import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.vouchers.Voucher;
@@ -27,12 +27,12 @@ public record Pricing(Catalogue catalogue) {
       Restaurant restaurant,
       QuoteRequest request,
       Optional<Place> place,
-      Limits limits,
+      BasketLimits limits,
       long atMillis) {
     List<QuoteIssue> issues = new ArrayList<>();
-    boolean isDelivery = request.service() == Service.DELIVERY;
+    boolean isDelivery = request.service() == FulfilmentType.DELIVERY;
     Integer metres = isDelivery ? restaurant.metresTo(place) : Integer.valueOf(0);
-    Timing timing = restaurant.timing(metres, request.wantedAtMillis());
+    OrderTiming timing = restaurant.timing(metres, request.wantedAtMillis());
     List<QuotedLine> lines = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
     limits.check(request, issues);
     long subtotal = 0;
@@ -44,7 +44,7 @@ public record Pricing(Catalogue catalogue) {
     } else if (isDelivery) {
       checkDelivery(restaurant, request, place, subtotal, metres, issues);
     }
-    boolean isCooked = new TimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
+    boolean isCooked = new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
     long deliveryFee = isDelivery ? restaurant.terms().feeFor(subtotal, metres) : 0;
     long discount = discount(request, limits, subtotal, deliveryFee, issues);
     long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
@@ -65,7 +65,7 @@ public record Pricing(Catalogue catalogue) {
   }
 
   private static String notOffered(Restaurant restaurant) {
-    return restaurant.offers(Service.DELIVERY)
+    return restaurant.offers(FulfilmentType.DELIVERY)
         ? restaurant.name() + " only delivers"
         : restaurant.name() + " does not deliver; collect the food instead";
   }
@@ -118,9 +118,9 @@ public record Pricing(Catalogue catalogue) {
             unit,
             linePence,
             choices.names(),
-            DishFacts.diet(item, choices.chosen()),
+            DietaryInfo.diet(item, choices.chosen()),
             // Nobody must rely on what was invented for a real place.
-            restaurant.hasInventedMenu() ? null : DishFacts.allergens(item, choices.chosen()),
+            restaurant.hasInventedMenu() ? null : DietaryInfo.allergens(item, choices.chosen()),
             line.note(),
             null,
             restaurant.headingIfNameIsShared(item).orElse(null)));
@@ -162,7 +162,7 @@ public record Pricing(Catalogue catalogue) {
 
   private long discount(
       QuoteRequest request,
-      Limits limits,
+      BasketLimits limits,
       long subtotal,
       long deliveryFee,
       List<QuoteIssue> issues) {

@@ -26,7 +26,7 @@ public record Quote(
     long totalPence,
     boolean orderable,
     List<QuoteIssue> issues,
-    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Arrival arrival,
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) ArrivalEstimate arrival,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<PaymentMethod> paymentMethods) {
   public Quote {
     lines = List.copyOf(lines);

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.text.TypedVoucher;
+import grapevine.ordering.text.VoucherCodeParser;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ import java.util.List;
  */
 public record QuoteRequest(
     String restaurantId,
-    Service service,
+    FulfilmentType service,
     String postcode,
     List<BasketLine> lines,
     String voucher,
@@ -35,7 +35,7 @@ public record QuoteRequest(
     // Older replica managers can read only this spelling.
     postcode = Postcode.parse(postcode).map(Postcode::text).orElse(postcode);
     lines = Bounds.list("lines", lines, Bounds.LINES);
-    voucher = TypedVoucher.clean(Bounds.optional("voucher", voucher, Bounds.ID_CHARS));
+    voucher = VoucherCodeParser.clean(Bounds.optional("voucher", voucher, Bounds.ID_CHARS));
     Bounds.pence("tipPence", tipPence);
     Bounds.time("wantedAt", wantedAt);
   }
@@ -43,7 +43,7 @@ public record QuoteRequest(
   /** For as soon as possible. */
   public QuoteRequest(
       String restaurantId,
-      Service service,
+      FulfilmentType service,
       String postcode,
       List<BasketLine> lines,
       String voucher,
@@ -54,7 +54,7 @@ public record QuoteRequest(
   @JsonCreator
   static QuoteRequest ofJson(
       @JsonProperty("restaurantId") String restaurantId,
-      @JsonProperty("service") Service service,
+      @JsonProperty("service") FulfilmentType service,
       @JsonProperty("postcode") String postcode,
       @JsonProperty("lines") List<BasketLine> lines,
       @JsonProperty("voucher") String voucher,

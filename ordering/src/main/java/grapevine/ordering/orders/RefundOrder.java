@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -28,7 +28,7 @@ public record RefundOrder(
   static final String EVENT = "REFUND";
 
   public RefundOrder {
-    CanonicalHash.requireOrderId(orderId);
+    DerivedIds.requireOrderId(orderId);
     Bounds.required("refundId", refundId, Bounds.ID_CHARS);
     Bounds.number("pence", pence, 1, Bounds.PENCE);
     Bounds.present("by", by);

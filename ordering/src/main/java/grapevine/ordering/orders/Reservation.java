@@ -10,11 +10,11 @@ import java.util.Map;
  *
  * @param turn how often it was adjusted
  * @param voucher null unless the order uses a voucher whose uses are counted
- * @param quarter null unless the order is counted for a {@link Quarter}
+ * @param quarter null unless the order is counted for a {@link QuarterHour}
  */
 public record Reservation(
     int turn,
-    Reserved reserved,
+    ReservationLevel reserved,
     String restaurantId,
     List<Portions> portions,
     ReservedVoucher voucher,
@@ -29,7 +29,7 @@ public record Reservation(
    */
   public record Portions(String itemId, long count, int stocktake) {}
 
-  Reservation after(Reserved now) {
+  Reservation after(ReservationLevel now) {
     return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter);
   }
 

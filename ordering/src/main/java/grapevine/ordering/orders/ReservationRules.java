@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -18,13 +18,13 @@ final class ReservationRules {
   private final ForcedState state;
   private final StockRules stock;
   private final VoucherRules vouchers;
-  private final QuarterRules quarters;
+  private final SlotCapacityRules quarters;
 
   ReservationRules(ForcedState state) {
     this.state = state;
     this.stock = new StockRules(state);
     this.vouchers = new VoucherRules(state);
-    this.quarters = new QuarterRules(state);
+    this.quarters = new SlotCapacityRules(state);
   }
 
   /** Takes all portions, the voucher and the place of an order, or nothing. */
@@ -32,7 +32,7 @@ final class ReservationRules {
     Reservation wanted =
         new Reservation(
             0,
-            Reserved.NOTHING,
+            ReservationLevel.NOTHING,
             order.restaurantId(),
             stock.portionsOf(order),
             vouchers
@@ -52,7 +52,7 @@ final class ReservationRules {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    change(order.orderId(), wanted, Reserved.ALL);
+    change(order.orderId(), wanted, ReservationLevel.ALL);
     return ForcedResult.DONE;
   }
 
@@ -70,22 +70,22 @@ final class ReservationRules {
 
   private Optional<ForcedResult> refusalAgain(Reservation before) {
     Optional<ForcedResult> soldOut =
-        before.reserved() == Reserved.NOTHING ? stock.refusal(before) : Optional.empty();
+        before.reserved() == ReservationLevel.NOTHING ? stock.refusal(before) : Optional.empty();
     return soldOut.or(() -> vouchers.refusal(before.voucher())).or(() -> quarters.refusal(before));
   }
 
-  ForcedResult reserve(ReservePlaces reserve) {
-    for (ReservePlaces.Place place : reserve.places()) {
+  ForcedResult reserve(ReserveSlots reserve) {
+    for (ReserveSlots.OrderSlot place : reserve.places()) {
       Optional<Reservation> found = find(place.orderId());
       if (found.isEmpty() && mayBeCountedEarlier(place.orderId())) {
         continue;
       }
       Reservation before =
           found.orElse(
-              new Reservation(0, Reserved.ALL, reserve.restaurantId(), List.of(), null, null));
+              new Reservation(0, ReservationLevel.ALL, reserve.restaurantId(), List.of(), null, null));
       if (before.quarter() == null) {
         Reservation after = before.withQuarter(place.quarter());
-        quarters.take(after, share(after.reserved(), Reserved.ALL));
+        quarters.take(after, share(after.reserved(), ReservationLevel.ALL));
         keep(place.orderId(), after);
       }
     }
@@ -94,20 +94,20 @@ final class ReservationRules {
 
   /** For an order without a reservation: whether a lower feature level has decided it. */
   private boolean mayBeCountedEarlier(String orderId) {
-    return CanonicalHash.callIdOf(orderId)
+    return DerivedIds.callIdOf(orderId)
         .map(callId -> state.get(ForcedFacts.decisionKey(callId)).isPresent())
         .orElse(true);
   }
 
-  private void change(String orderId, Reservation before, Reserved to) {
-    stock.take(before, share(to, Reserved.PORTIONS) - share(before.reserved(), Reserved.PORTIONS));
-    int times = share(to, Reserved.ALL) - share(before.reserved(), Reserved.ALL);
+  private void change(String orderId, Reservation before, ReservationLevel to) {
+    stock.take(before, share(to, ReservationLevel.PORTIONS) - share(before.reserved(), ReservationLevel.PORTIONS));
+    int times = share(to, ReservationLevel.ALL) - share(before.reserved(), ReservationLevel.ALL);
     vouchers.take(before.voucher(), times);
     quarters.take(before, times);
     keep(orderId, before.after(to));
   }
 
-  private static int share(Reserved reserved, Reserved part) {
+  private static int share(ReservationLevel reserved, ReservationLevel part) {
     return reserved.includes(part) ? 1 : 0;
   }
 

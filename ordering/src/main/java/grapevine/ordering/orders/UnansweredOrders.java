@@ -2,17 +2,17 @@ package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Timing;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OrderTiming;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.orders.OrderReader.Safety;
+import grapevine.ordering.orders.OrderReader.Durability;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Payload;
@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds orders that no restaurant has answered, by the time they are due. Used by one thread. */
-public record UnansweredOrders(CommittedStates states) implements AutoCloseable {
+public record UnansweredOrders(CommittedStateSource states) implements AutoCloseable {
   /** It is part of the updates, so it must be the same at every replica manager. */
-  public static final long ANSWER_MILLIS_MAX = Timing.ANSWER_MILLIS_MAX;
+  public static final long ANSWER_MILLIS_MAX = OrderTiming.ANSWER_MILLIS_MAX;
 
-  private static final Safety NOT_SHOWN = new Safety(VectorTimestamp.ZERO, 1);
+  private static final Durability NOT_SHOWN = new Durability(VectorTimestamp.ZERO, 1);
 
   /**
    * An order whose status is still PLACED.
@@ -63,8 +63,8 @@ public record UnansweredOrders(CommittedStates states) implements AutoCloseable 
   }
 
   /** The next orders behind a place that were due by this time, the oldest first. */
-  public List<Listing> due(ListCursor after, long untilMillis, int limit) {
-    ListRange range = new ListRange(Subjects.ofUnanswered(), after, untilMillis, false);
+  public List<WorkListEntry> due(ListCursor after, long untilMillis, int limit) {
+    ListRange range = new ListRange(IndexKeys.ofUnanswered(), after, untilMillis, false);
     return states.newest(state -> state.listed(range, limit));
   }
 
@@ -75,7 +75,7 @@ public record UnansweredOrders(CommittedStates states) implements AutoCloseable 
 
   public static Optional<Unanswered> find(CallId callId, CommittedState state)
       throws CommittedState.Outdated {
-    String orderId = CanonicalHash.orderId(Hash128.of(callId));
+    String orderId = DerivedIds.orderId(Hash128.of(callId));
     Optional<Found> found =
         new OrderReader(state, NOT_SHOWN)
             .find(orderId)

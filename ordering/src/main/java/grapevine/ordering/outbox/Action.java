@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.state.ListedFact;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListFact;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.util.List;
 
@@ -34,7 +34,7 @@ public record Action(
     String takenBy,
     boolean isWantedAgain,
     String note)
-    implements ListedFact {
+    implements WorkListFact {
   public enum State {
     WANTED,
     TAKEN,
@@ -86,7 +86,7 @@ public record Action(
   }
 
   @Override
-  public List<Listing> listings(CallId row) {
+  public List<WorkListEntry> listings(CallId row) {
     return isOpen() ? List.of(ActionEntry.of(this, row).listing()) : List.of();
   }
 

@@ -1,9 +1,9 @@
 package grapevine.ordering.outbox;
 
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
  * to pass it over without reading its row. Names are hashed, so two can be taken for one. Then two
  * receivers share a limit, or a take-over waits for the end of the lease.
  */
-public record ActionEntry(Listing listing) {
+public record ActionEntry(WorkListEntry listing) {
   private static final int KIND_BITS = 8;
   private static final int TAKER_MASK = (1 << 24) - 1;
   private static final List<Task.Kind> KINDS = List.of(Task.Kind.values());
@@ -28,9 +28,9 @@ public record ActionEntry(Listing listing) {
         ((long) hashOf(action.task().receiver()) << Integer.SIZE)
             | (taker << KIND_BITS)
             | KINDS.indexOf(action.task().kind());
-    long list = isTaken ? Subjects.ofTakenActions() : Subjects.ofWantedActions();
+    long list = isTaken ? IndexKeys.ofTakenActions() : IndexKeys.ofWantedActions();
     return new ActionEntry(
-        new Listing(list, new ListCursor(action.dueAtMillis(), row), version, null));
+        new WorkListEntry(list, new ListCursor(action.dueAtMillis(), row), version, null));
   }
 
   /** The call id of the action's row. */

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @param findings what the try has learned, as operations without rows. They are decided with its
  *     end
  */
-public record Attempt(Ending ending, long againAtMillis, String note, List<Operation> findings) {
-  public enum Ending {
+public record Attempt(Outcome ending, long againAtMillis, String note, List<Operation> findings) {
+  public enum Outcome {
     DONE,
     /** Nothing went wrong, and there is more to do later. */
     LATER,
@@ -27,19 +27,19 @@ public record Attempt(Ending ending, long againAtMillis, String note, List<Opera
   }
 
   public static Attempt done(String note) {
-    return new Attempt(Ending.DONE, 0, note, List.of());
+    return new Attempt(Outcome.DONE, 0, note, List.of());
   }
 
   public static Attempt later(long againAtMillis) {
-    return new Attempt(Ending.LATER, againAtMillis, null, List.of());
+    return new Attempt(Outcome.LATER, againAtMillis, null, List.of());
   }
 
   public static Attempt failed(String note, long againAtMillis) {
-    return new Attempt(Ending.FAILED, againAtMillis, note, List.of());
+    return new Attempt(Outcome.FAILED, againAtMillis, note, List.of());
   }
 
   public static Attempt givenUp(String note) {
-    return new Attempt(Ending.GIVEN_UP, 0, note, List.of());
+    return new Attempt(Outcome.GIVEN_UP, 0, note, List.of());
   }
 
   public Attempt finding(ForcedOperation finding) {
@@ -48,6 +48,6 @@ public record Attempt(Ending ending, long againAtMillis, String note, List<Opera
   }
 
   boolean hasFailed() {
-    return ending == Ending.FAILED || ending == Ending.GIVEN_UP;
+    return ending == Outcome.FAILED || ending == Outcome.GIVEN_UP;
   }
 }

@@ -49,7 +49,7 @@ public record Batch(List<Operation> steps) implements ForcedOperation {
   }
 
   static boolean isWon(int place, ForcedResult result) {
-    return result instanceof ForcedResult.StepsLost lost
+    return result instanceof ForcedResult.StepsRejected lost
         ? !lost.places().contains(place)
         : result instanceof ForcedResult.Done;
   }
@@ -71,6 +71,6 @@ public record Batch(List<Operation> steps) implements ForcedOperation {
         lost.add(i);
       }
     }
-    return lost.isEmpty() ? ForcedResult.DONE : new ForcedResult.StepsLost(lost);
+    return lost.isEmpty() ? ForcedResult.DONE : new ForcedResult.StepsRejected(lost);
   }
 }

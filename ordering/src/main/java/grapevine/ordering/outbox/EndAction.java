@@ -25,7 +25,7 @@ public record EndAction(String id, int turn, Attempt attempt, long atMillis)
             .find(Action.key(id), Action.class)
             .filter(found -> found.state() == Action.State.TAKEN && found.turn() == turn);
     if (action.isEmpty()) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     state.keep(Action.key(id), action.get().ended(attempt, atMillis));
     attempt.findings().forEach(finding -> ((ForcedOperation) finding).decide(state));

@@ -50,7 +50,7 @@ public record LastBatch(long call, ForcedResult result) {
         .apply(key(batch))
         .map(bytes -> Json.readOwn(bytes, LastBatch.class))
         .filter(last -> batch.low() >>> HASH_BITS <= last.number())
-        .map(last -> last.call == batch.low() ? last.result : ForcedResult.OVERTAKEN)
+        .map(last -> last.call == batch.low() ? last.result : ForcedResult.SUPERSEDED)
         .map(result -> new Decision(batch.low(), Payload.of(Json.bytes(result))));
   }
 

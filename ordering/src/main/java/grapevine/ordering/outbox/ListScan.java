@@ -3,7 +3,7 @@ package grapevine.ordering.outbox;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,22 +26,22 @@ final class ListScan {
   }
 
   /** Entries up to this time, the oldest first. */
-  List<Listing> next(CommittedState state, long untilMillis) throws CommittedState.Outdated {
-    List<Listing> newest =
+  List<WorkListEntry> next(CommittedState state, long untilMillis) throws CommittedState.Outdated {
+    List<WorkListEntry> newest =
         state.listed(
             new ListRange(list, ListCursor.endOf(untilMillis), Long.MIN_VALUE, true), PAGE);
-    List<Listing> page =
+    List<WorkListEntry> page =
         newest.size() < PAGE
             ? List.of()
             : state.listed(new ListRange(list, position, untilMillis, false), PAGE);
     position = page.size() < PAGE ? BEGINNING : page.get(PAGE - 1).place();
     return Stream.concat(page.stream(), newest.stream())
-        .sorted(Comparator.comparing(Listing::place, ListCursor.OLDEST_FIRST))
+        .sorted(Comparator.comparing(WorkListEntry::place, ListCursor.OLDEST_FIRST))
         .distinct()
         .toList();
   }
 
-  Optional<Listing> oldest(CommittedState state, long untilMillis) throws CommittedState.Outdated {
+  Optional<WorkListEntry> oldest(CommittedState state, long untilMillis) throws CommittedState.Outdated {
     return state.listed(new ListRange(list, BEGINNING, untilMillis, false), 1).stream().findFirst();
   }
 }

@@ -3,7 +3,7 @@ package grapevine.ordering.outbox;
 import grapevine.common.Hash128;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * the simulator runs too. One thread owns it.
  *
  * <p>In each look it picks the listed work whose turn is this member's, and proposes at most one
- * {@link Batch}: the ends of its tries, the steps of causes, its {@link Cursors}, and its takes. It
+ * {@link Batch}: the ends of its tries, the steps of causes, its {@link SendCursors}, and its takes. It
  * performs an action that is a fact only when the decision says that it has won the take. Webhooks
  * and messages may be sent first and saved later. It keeps nothing over a restart, because the
  * facts say what is open.
@@ -36,8 +36,8 @@ public final class Outbox {
   private final long run;
   private final Set<Task.Kind> kinds;
   private final OutboxSettings settings;
-  private final Selection selection;
-  private final Cursors cursors;
+  private final WorkSelector selection;
+  private final SendCursors cursors;
 
   // Both by the call id of the action's row.
   private final Map<CallId, ActionEntry> running = new LinkedHashMap<>();
@@ -67,8 +67,8 @@ public final class Outbox {
     this.run = run;
     this.kinds = Set.copyOf(kinds);
     this.settings = settings;
-    this.selection = new Selection(me, settings);
-    this.cursors = new Cursors(settings);
+    this.selection = new WorkSelector(me, settings);
+    this.cursors = new SendCursors(settings);
   }
 
   public List<OutboxEffect> step(OutboxInput input) {
@@ -106,8 +106,8 @@ public final class Outbox {
     return !isProposing() && ends.isEmpty() && cursors.isEmpty();
   }
 
-  /** As {@link Cause#find} takes it. */
-  Cursor unsaved(Listing entry) {
+  /** As {@link OutboxTrigger#find} takes it. */
+  SendCursor unsaved(WorkListEntry entry) {
     return cursors.of(entry.orderId());
   }
 
@@ -115,9 +115,9 @@ public final class Outbox {
     if (isProposing()) {
       return isAnswerAwaited ? List.of() : submit();
     }
-    List<Listing> causes = selection.causes(listed, cursors::mayRead);
+    List<WorkListEntry> causes = selection.causes(listed, cursors::mayRead);
     List<ActionEntry> actions =
-        selection.actions(listed, this::mayTake, new Room(settings, running.values()));
+        selection.actions(listed, this::mayTake, new ActionConcurrencyLimit(settings, running.values()));
     return causes.isEmpty() && actions.isEmpty()
         ? work(new OutboxInput.Found(Map.of(), List.of()))
         : List.of(new OutboxEffect.Read(causes, actions));
@@ -131,19 +131,19 @@ public final class Outbox {
 
   private List<OutboxEffect> work(OutboxInput.Found found) {
     long now = listed.nowMillis();
-    List<Cause.Step> steps = new ArrayList<>();
+    List<OutboxTrigger.Step> steps = new ArrayList<>();
     found
         .steps()
         .forEach(
             (entry, step) -> {
-              if (step.operation() instanceof Cursor save) {
+              if (step.operation() instanceof SendCursor save) {
                 cursors.advance(entry, save, step.after(), now);
               } else {
                 steps.add(step);
               }
             });
     // Facts get their room first, so that new events do not starve retries.
-    Room room = new Room(settings, running.values());
+    ActionConcurrencyLimit room = new ActionConcurrencyLimit(settings, running.values());
     Map<CallId, Action> takes = new LinkedHashMap<>();
     found.actions().forEach(action -> admit(action, room, takes));
     cursors.decideFirstUnless(maySendFirst() ? kinds : Set.of(), now);
@@ -153,9 +153,9 @@ public final class Outbox {
         .take(me.name(), now, action -> admit(action, room, admitted))
         .forEach(action -> effects.add(begin(action)));
     if (!steps.isEmpty() || !takes.isEmpty() || hasLingered(now)) {
-      for (Cause.Step step : cursors.ready(0, now)) {
+      for (OutboxTrigger.Step step : cursors.ready(0, now)) {
         steps.add(step);
-        ((Cursor) step.operation())
+        ((SendCursor) step.operation())
             .actions().stream()
                 .filter(action -> action.isDue(now))
                 .forEach(action -> admit(action, room, takes));
@@ -175,7 +175,7 @@ public final class Outbox {
         && Math.abs(listed.nowMillis() - currentAtMillis) < settings.sendFirstMillis();
   }
 
-  private boolean admit(Action action, Room room, Map<CallId, Action> admitted) {
+  private boolean admit(Action action, ActionConcurrencyLimit room, Map<CallId, Action> admitted) {
     ActionEntry entry = ActionEntry.of(action);
     boolean isAdmitted =
         mayTake(entry) && !admitted.containsKey(entry.row()) && room.isFreeFor(entry);
@@ -192,15 +192,15 @@ public final class Outbox {
         || ends.values().stream()
             .anyMatch(
                 end ->
-                    end.attempt().ending() != Attempt.Ending.DONE
+                    end.attempt().ending() != Attempt.Outcome.DONE
                         || Math.abs(nowMillis - end.atMillis()) >= settings.lingerMillis());
   }
 
   /** The takes come last, so that one batch can want an action and take it. */
-  private List<OutboxEffect> propose(List<Cause.Step> caused, Collection<Action> wanted) {
+  private List<OutboxEffect> propose(List<OutboxTrigger.Step> caused, Collection<Action> wanted) {
     List<Operation> steps = new ArrayList<>(ends.values());
     VectorTimestamp after = VectorTimestamp.ZERO;
-    for (Cause.Step step : caused) {
+    for (OutboxTrigger.Step step : caused) {
       steps.add(step.operation());
       after = after.merge(step.after());
     }
@@ -208,13 +208,13 @@ public final class Outbox {
     long untilMillis = listed.nowMillis() + settings.leaseMillis();
     for (Action action : wanted) {
       takes.put(steps.size(), action.taken(me.name(), untilMillis));
-      steps.add(new TakeAction(action.task().id(), action.turn(), me.name(), untilMillis));
+      steps.add(new LeaseAction(action.task().id(), action.turn(), me.name(), untilMillis));
     }
     // What does not fit is found again by a later look.
     Batch.Packed packed = Batch.pack(steps);
     List.copyOf(ends.keySet()).stream().limit(packed.steps()).forEach(ends::remove);
     for (Operation step : steps.subList(0, packed.steps())) {
-      if (step instanceof Cursor save) {
+      if (step instanceof SendCursor save) {
         cursors.proposed(save);
       }
     }
@@ -261,7 +261,7 @@ public final class Outbox {
               }
             });
     // A batch with an old number is refused at once, even by a member that is far behind.
-    boolean isOld = decided.result() instanceof ForcedResult.Overtaken;
+    boolean isOld = decided.result() instanceof ForcedResult.Superseded;
     currentAtMillis = isOld ? null : Long.valueOf(proposal.atMillis());
     proposal = null;
     return effects;

@@ -1,7 +1,7 @@
 package grapevine.ordering.outbox;
 
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import java.util.List;
@@ -23,7 +23,7 @@ public sealed interface OutboxInput {
       List<MemberId> there,
       boolean isOnTwoDisks,
       OptionalLong lastBatch,
-      List<Listing> causes,
+      List<WorkListEntry> causes,
       List<ActionEntry> wanted,
       List<ActionEntry> taken)
       implements OutboxInput {}
@@ -34,7 +34,7 @@ public sealed interface OutboxInput {
    * @param steps by the entries that have caused them
    * @param actions those that were asked for, and then those that the steps are going to want
    */
-  record Found(Map<Listing, Cause.Step> steps, List<Action> actions) implements OutboxInput {}
+  record Found(Map<WorkListEntry, OutboxTrigger.Step> steps, List<Action> actions) implements OutboxInput {}
 
   /** A batch was decided, and the member's committed state shows that. */
   record Decided(long nowMillis, CallId batch, ForcedResult result) implements OutboxInput {}

@@ -9,7 +9,7 @@ public final class OutboxOperations {
   public static final List<OperationType> TYPES =
       List.of(
           new OperationType("batch", Batch.class).since(FeatureLevel.SIXTH),
-          new OperationType("take-action", TakeAction.class).since(FeatureLevel.SIXTH),
+          new OperationType("take-action", LeaseAction.class).since(FeatureLevel.SIXTH),
           new OperationType("end-action", EndAction.class).since(FeatureLevel.SIXTH));
 
   private OutboxOperations() {}

@@ -1,9 +1,9 @@
 package grapevine.ordering.outbox;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.MemberId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,19 +26,19 @@ public final class OutboxReader {
 
   private final Outbox outbox;
   private final String lastBatchKey;
-  private final Map<Long, Cause> causes = new LinkedHashMap<>();
+  private final Map<Long, OutboxTrigger> causes = new LinkedHashMap<>();
   private final List<ListScan> scans = new ArrayList<>();
-  private final ListScan wanted = new ListScan(Subjects.ofWantedActions());
-  private final ListScan taken = new ListScan(Subjects.ofTakenActions());
+  private final ListScan wanted = new ListScan(IndexKeys.ofWantedActions());
+  private final ListScan taken = new ListScan(IndexKeys.ofTakenActions());
   private long wholeLookAtMillis;
 
   /** The state in which the last look found nothing; -1 if it found something. */
   private long idleSequence = -1;
 
-  public OutboxReader(Outbox outbox, List<Cause> all) {
+  public OutboxReader(Outbox outbox, List<OutboxTrigger> all) {
     this.outbox = outbox;
     this.lastBatchKey = LastBatch.key(outbox.me());
-    for (Cause cause : all) {
+    for (OutboxTrigger cause : all) {
       causes.put(cause.list(), cause);
       scans.add(new ListScan(cause.list()));
     }
@@ -48,7 +48,7 @@ public final class OutboxReader {
   public List<Long> lists() {
     return Stream.concat(
             causes.keySet().stream(),
-            Stream.of(Subjects.ofWantedActions(), Subjects.ofTakenActions()))
+            Stream.of(IndexKeys.ofWantedActions(), IndexKeys.ofTakenActions()))
         .toList();
   }
 
@@ -101,7 +101,7 @@ public final class OutboxReader {
       return new OutboxInput.Listed(
           nowMillis, there, isOnTwoDisks, lastBatch, List.of(), List.of(), List.of());
     }
-    List<Listing> ofCauses = new ArrayList<>();
+    List<WorkListEntry> ofCauses = new ArrayList<>();
     for (ListScan scan : scans) {
       ofCauses.addAll(scan.next(state, Long.MAX_VALUE));
     }
@@ -119,7 +119,7 @@ public final class OutboxReader {
             state.fact(lastBatchKey, LastBatch.class).map(LastBatch::number).orElse(0L));
   }
 
-  private static List<ActionEntry> entries(List<Listing> listings) {
+  private static List<ActionEntry> entries(List<WorkListEntry> listings) {
     return listings.stream().map(ActionEntry::new).toList();
   }
 
@@ -134,9 +134,9 @@ public final class OutboxReader {
         LOG.warn("the action in row {} is not taken here: {}", entry.row(), e.toString());
       }
     }
-    Map<Listing, Cause.Step> steps = new LinkedHashMap<>();
-    Rehearsal rehearsal = new Rehearsal(state);
-    for (Listing entry : read.causes()) {
+    Map<WorkListEntry, OutboxTrigger.Step> steps = new LinkedHashMap<>();
+    DryRun rehearsal = new DryRun(state);
+    for (WorkListEntry entry : read.causes()) {
       try {
         causes
             .get(entry.list())
@@ -150,9 +150,9 @@ public final class OutboxReader {
     return new OutboxInput.Found(steps, actions);
   }
 
-  private static Cause.Step rehearsed(Cause.Step step, Rehearsal rehearsal) {
+  private static OutboxTrigger.Step rehearsed(OutboxTrigger.Step step, DryRun rehearsal) {
     // A cursor names its actions itself, and is never too large.
-    if (!(step.operation() instanceof Cursor)) {
+    if (!(step.operation() instanceof SendCursor)) {
       Batch.requireStep(step.operation());
       step.operation().decide(rehearsal);
     }

@@ -9,7 +9,7 @@ package grapevine.ordering.outbox;
  * @param detail anything else that its performer needs; null if there is nothing
  */
 public record Task(String id, Kind kind, String receiver, String subject, String detail) {
-  /** Each has one {@link Performer}. Their numbers are on disks, so a new one comes last. */
+  /** Each has one {@link ActionPerformer}. Their numbers are on disks, so a new one comes last. */
   public enum Kind {
     PAYMENT,
     RECONCILIATION,

@@ -25,7 +25,7 @@ public record Payment(
     String orderId,
     String restaurantId,
     Checkout checkout,
-    Statement statement,
+    ProviderStatus statement,
     Long heldAtMillis,
     Long endedAtMillis,
     Decision decision,
@@ -74,8 +74,8 @@ public record Payment(
     return "books/" + account;
   }
 
-  public Statement.Stage stage() {
-    return statement == null ? Statement.Stage.OPEN : statement.stage();
+  public ProviderStatus.Stage stage() {
+    return statement == null ? ProviderStatus.Stage.OPEN : statement.stage();
   }
 
   public boolean releases() {
@@ -93,7 +93,7 @@ public record Payment(
 
   /** What counts towards the order's price. A refund out of goodwill leaves the order paid. */
   public long coveredPence() {
-    return stage() == Statement.Stage.HELD && decision == null
+    return stage() == ProviderStatus.Stage.HELD && decision == null
         ? checkout.pence()
         : Math.max(0, takePence() - refundedPence(Refund::isAutomatic));
   }
@@ -112,7 +112,7 @@ public record Payment(
   }
 
   /** Whether the provider knows a refund that this book does not, as after a restore. */
-  boolean lacksRefundOf(Statement said) {
+  boolean lacksRefundOf(ProviderStatus said) {
     return said.refunds().stream().anyMatch(made -> refund(made.id()).isEmpty());
   }
 
@@ -146,7 +146,7 @@ public record Payment(
         orderState);
   }
 
-  Payment told(Statement said, Long heldAt, Long endedAt) {
+  Payment told(ProviderStatus said, Long heldAt, Long endedAt) {
     return new Payment(
         orderId, restaurantId, checkout, said, heldAt, endedAt, decision, refunds, decidedFor);
   }

@@ -8,14 +8,14 @@ import java.util.List;
 public final class PaymentOperations {
   public static final List<OperationType> TYPES =
       List.of(
-          new OperationType("follow-order", FollowOrder.class).since(FeatureLevel.SIXTH),
-          new OperationType("note-statement", NoteStatement.class).since(FeatureLevel.SIXTH),
-          new OperationType("ask-provider", AskProvider.class).since(FeatureLevel.SIXTH),
-          new OperationType("mark-repaid", MarkRepaid.class).since(FeatureLevel.SIXTH),
-          new OperationType("note-case", NoteCase.class).since(FeatureLevel.SIXTH),
-          new OperationType("tick-off", TickOff.class).since(FeatureLevel.SIXTH),
-          new OperationType("note-comparison", NoteComparison.class).since(FeatureLevel.SIXTH),
-          new OperationType("compare-now", CompareNow.class).since(FeatureLevel.SIXTH));
+          new OperationType("follow-order", SyncPaymentWithOrder.class).since(FeatureLevel.SIXTH),
+          new OperationType("note-statement", RecordProviderStatus.class).since(FeatureLevel.SIXTH),
+          new OperationType("ask-provider", RefreshPayment.class).since(FeatureLevel.SIXTH),
+          new OperationType("mark-repaid", MarkRefundRepaid.class).since(FeatureLevel.SIXTH),
+          new OperationType("note-case", RecordPaymentIssue.class).since(FeatureLevel.SIXTH),
+          new OperationType("tick-off", ResolvePaymentIssue.class).since(FeatureLevel.SIXTH),
+          new OperationType("note-comparison", RecordReconciliation.class).since(FeatureLevel.SIXTH),
+          new OperationType("compare-now", StartReconciliation.class).since(FeatureLevel.SIXTH));
 
   private PaymentOperations() {}
 }

@@ -1,9 +1,9 @@
 package grapevine.ordering.payments;
 
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
  * always reads before it writes, because the provider forgets keys after a day, and a restored book
  * has forgotten what was done.
  */
-public record PaymentPerformer(PaymentProvider provider) implements Performer {
+public record PaymentPerformer(PaymentProvider provider) implements ActionPerformer {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
 
@@ -31,24 +31,24 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
   private static final long REFUSED_PAUSE_MILLIS_MAX = 6 * 60 * MINUTE;
 
   @Override
-  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
     String orderId = action.task().subject();
     Payment book =
         states.newest(state -> state.fact(Payment.key(orderId), Payment.class)).orElseThrow();
-    return new Try(provider, book, action, nowMillis).make();
+    return new PaymentAttempt(provider, book, action, nowMillis).make();
   }
 
   /** One try. It keeps the provider's last word, so that a failure halfway loses nothing. */
-  private static final class Try {
+  private static final class PaymentAttempt {
     private final PaymentProvider provider;
     private final Payment book;
     private final Checkout checkout;
     private final Action action;
     private final long nowMillis;
     private final List<String> refused = new ArrayList<>();
-    private Statement said;
+    private ProviderStatus said;
 
-    Try(PaymentProvider provider, Payment book, Action action, long nowMillis) {
+    PaymentAttempt(PaymentProvider provider, Payment book, Action action, long nowMillis) {
       this.provider = provider;
       this.book = book;
       this.checkout = book.checkout();
@@ -89,15 +89,15 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
       return action.failures() < FAILURES_QUIET
           ? attempt
           : attempt.finding(
-              new NoteCase(
-                  book.orderId(), MoneyCase.failing(failure.getMessage()), false, nowMillis));
+              new RecordPaymentIssue(
+                  book.orderId(), PaymentIssue.failing(failure.getMessage()), false, nowMillis));
     }
 
     /** Only a try that has failed leaves a note. */
     private Attempt recovered(Attempt attempt) {
       return action.note() == null
           ? attempt
-          : attempt.finding(new NoteCase(book.orderId(), MoneyCase.failing(null), true, nowMillis));
+          : attempt.finding(new RecordPaymentIssue(book.orderId(), PaymentIssue.failing(null), true, nowMillis));
     }
 
     /**
@@ -105,8 +105,8 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
      * the provider has stored under an earlier key does not block it for a day.
      */
     private void settle(boolean isLate) throws PaymentProvider.Failure {
-      boolean isOpen = said.stage() == Statement.Stage.OPEN;
-      boolean isHeld = said.stage() == Statement.Stage.HELD;
+      boolean isOpen = said.stage() == ProviderStatus.Stage.OPEN;
+      boolean isHeld = said.stage() == ProviderStatus.Stage.HELD;
       if ((isOpen && isLate) || ((isOpen || isHeld) && book.releases())) {
         said = provider.release(checkout, said, key("release/" + action.turn()));
       } else if (isHeld && book.decision() != null) {
@@ -126,7 +126,7 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
 
     private boolean isToBeMade(Refund refund) {
       return refund.state() == Refund.State.WANTED
-          && said.stage() == Statement.Stage.TAKEN
+          && said.stage() == ProviderStatus.Stage.TAKEN
           && !said.has(refund)
           && !book.lacksRefundOf(said);
     }
@@ -176,8 +176,8 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
       return nowMillis >= checkout.payByMillis() + PATIENCE_MILLIS;
     }
 
-    private NoteStatement note(boolean isOverdue) {
-      return new NoteStatement(book.orderId(), said, refused, isOverdue, nowMillis);
+    private RecordProviderStatus note(boolean isOverdue) {
+      return new RecordProviderStatus(book.orderId(), said, refused, isOverdue, nowMillis);
     }
 
     /** An order's id is its call id, and so is the id of a person's refund. */

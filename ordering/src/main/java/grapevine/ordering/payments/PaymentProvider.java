@@ -26,23 +26,23 @@ public interface PaymentProvider {
   }
 
   /** Makes the page on which the customer lets the money be held. */
-  Statement open(Checkout checkout, String key) throws Failure;
+  ProviderStatus open(Checkout checkout, String key) throws Failure;
 
-  Statement read(Checkout checkout, String checkoutId) throws Failure;
+  ProviderStatus read(Checkout checkout, String checkoutId) throws Failure;
 
   /** Closes an open page, or gives up a hold. */
-  Statement release(Checkout checkout, Statement openOrHeld, String key) throws Failure;
+  ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure;
 
   /** Takes so much of a hold, and releases the rest. */
-  Statement take(Checkout checkout, Statement held, long pence, String key) throws Failure;
+  ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key) throws Failure;
 
-  Statement refund(Checkout checkout, Statement taken, Refund refund, String key) throws Failure;
+  ProviderStatus refund(Checkout checkout, ProviderStatus taken, Refund refund, String key) throws Failure;
 
   /**
    * Lists the payments, refunds or disputes that were made at this time or later, the newest first.
    *
    * @param account as in {@link Checkout}
-   * @param after {@link Extract#next} of the page before; null for the first page
+   * @param after {@link ProviderListPage#next} of the page before; null for the first page
    */
-  Extract list(String account, Extract.Of what, long sinceMillis, String after) throws Failure;
+  ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after) throws Failure;
 }

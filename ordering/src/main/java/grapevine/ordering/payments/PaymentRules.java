@@ -18,10 +18,10 @@ public record PaymentRules(ForcedState state) {
   public static final int REFUNDS_MAX = 20;
 
   /** Opens the book of an order, or lets it follow the order. */
-  ForcedResult follow(FollowOrder order) {
+  ForcedResult follow(SyncPaymentWithOrder order) {
     Optional<Payment> known = find(order.checkout().orderId());
     if (!known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     Payment payment = known.filter(found -> found.checkout() != null).orElse(null);
     if (payment == null) {
@@ -30,7 +30,7 @@ public record PaymentRules(ForcedState state) {
       payment =
           Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout())
               .with(known.map(Payment::refunds).orElse(List.of()));
-      Comparison.begin(order.checkout().account(), order.atMillis(), state);
+      Reconciliation.begin(order.checkout().account(), order.atMillis(), state);
     }
     Payment.Decision decision =
         order.duePence() == null ? payment.decision() : decide(payment, order.duePence());
@@ -93,10 +93,10 @@ public record PaymentRules(ForcedState state) {
         .sum();
   }
 
-  ForcedResult note(NoteStatement note) {
+  ForcedResult note(RecordProviderStatus note) {
     Payment before = find(note.orderId()).filter(found -> found.checkout() != null).orElse(null);
     if (before == null) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     Payment told = told(before, note);
     Payment after = refundingSurplus(told, note.atMillis());
@@ -113,16 +113,16 @@ public record PaymentRules(ForcedState state) {
     return ForcedResult.DONE;
   }
 
-  private static Payment told(Payment payment, NoteStatement note) {
-    Statement said = note.statement() == null ? payment.statement() : note.statement();
-    Statement.Stage stage = said == null ? Statement.Stage.OPEN : said.stage();
+  private static Payment told(Payment payment, RecordProviderStatus note) {
+    ProviderStatus said = note.statement() == null ? payment.statement() : note.statement();
+    ProviderStatus.Stage stage = said == null ? ProviderStatus.Stage.OPEN : said.stage();
     Long heldAt = payment.heldAtMillis();
     Long endedAt = payment.endedAtMillis();
     // A hold that comes after the order's end opens nothing. It is released.
     if (heldAt == null && endedAt == null && payment.decision() == null) {
-      if (stage == Statement.Stage.HELD || stage == Statement.Stage.TAKEN) {
+      if (stage == ProviderStatus.Stage.HELD || stage == ProviderStatus.Stage.TAKEN) {
         heldAt = note.atMillis();
-      } else if (stage == Statement.Stage.RELEASED || note.isOverdue()) {
+      } else if (stage == ProviderStatus.Stage.RELEASED || note.isOverdue()) {
         endedAt = note.atMillis();
       }
     }
@@ -131,7 +131,7 @@ public record PaymentRules(ForcedState state) {
   }
 
   /** The book's refunds as the provider has them, and then those that only the provider has. */
-  private static List<Refund> refunds(Payment payment, Statement said, List<String> refused) {
+  private static List<Refund> refunds(Payment payment, ProviderStatus said, List<String> refused) {
     Map<String, Refund> all = new LinkedHashMap<>();
     Set<String> stopped = stopped(payment, said);
     for (Refund refund : payment.refunds()) {
@@ -139,7 +139,7 @@ public record PaymentRules(ForcedState state) {
       Refund.State next = isRefused ? Refund.State.FAILED : refund.state();
       all.put(refund.id(), refund.in(stopped.contains(refund.id()) ? Refund.State.STOPPED : next));
     }
-    for (Statement.Refunded made : said.refunds()) {
+    for (ProviderStatus.Refunded made : said.refunds()) {
       Refund known = all.get(made.id());
       if (known == null) {
         all.put(
@@ -158,16 +158,16 @@ public record PaymentRules(ForcedState state) {
    * the book lacks, and may have meant one of them. An automatic one goes on while it fits: its
    * call may be under way, and another in its place would double it.
    */
-  private static Set<String> stopped(Payment payment, Statement said) {
-    List<Statement.Refunded> lacking =
+  private static Set<String> stopped(Payment payment, ProviderStatus said) {
+    List<ProviderStatus.Refunded> lacking =
         said.refunds().stream().filter(made -> payment.refund(made.id()).isEmpty()).toList();
-    if (lacking.isEmpty() && said.stage() != Statement.Stage.RELEASED) {
+    if (lacking.isEmpty() && said.stage() != ProviderStatus.Stage.RELEASED) {
       return Set.of();
     }
     boolean mayGoOn = lacking.stream().noneMatch(made -> made.id().startsWith(Refund.AUTOMATIC));
     long room =
         said.takenPence()
-            - lacking.stream().mapToLong(Statement.Refunded::pence).sum()
+            - lacking.stream().mapToLong(ProviderStatus.Refunded::pence).sum()
             - payment.refundedPence(
                 refund -> refund.state() != Refund.State.WANTED || said.has(refund));
     Set<String> stopped = new HashSet<>();
@@ -209,14 +209,14 @@ public record PaymentRules(ForcedState state) {
     return ForcedResult.DONE;
   }
 
-  ForcedResult repaid(MarkRepaid mark) {
+  ForcedResult repaid(MarkRefundRepaid mark) {
     Optional<Payment> payment = find(mark.orderId());
     Optional<Refund> failed =
         payment
             .flatMap(found -> found.refund(mark.refundId()))
             .filter(refund -> refund.state() == Refund.State.FAILED);
     if (failed.isEmpty()) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     Refund owed = failed.get();
     List<Refund> refunds = new ArrayList<>(payment.get().refunds());
@@ -225,7 +225,7 @@ public record PaymentRules(ForcedState state) {
     return ForcedResult.DONE;
   }
 
-  ForcedResult ask(AskProvider ask) {
+  ForcedResult ask(RefreshPayment ask) {
     find(ask.orderId())
         .filter(payment -> payment.checkout() != null)
         .ifPresent(payment -> Action.want(payment.task(), ask.atMillis(), state));
@@ -242,7 +242,7 @@ public record PaymentRules(ForcedState state) {
   }
 
   private void keep(Payment payment, long atMillis) {
-    new CaseRules(state).follow(find(payment.orderId()), payment, atMillis);
+    new PaymentIssueRules(state).follow(find(payment.orderId()), payment, atMillis);
     state.keep(Payment.key(payment.orderId()), payment);
   }
 }

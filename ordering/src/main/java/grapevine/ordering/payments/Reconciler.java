@@ -1,15 +1,15 @@
 package grapevine.ordering.payments;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.Performer;
-import grapevine.ordering.payments.Comparison.Part;
-import grapevine.ordering.payments.Comparison.Report;
-import grapevine.ordering.payments.Comparison.Run;
+import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.payments.Reconciliation.Part;
+import grapevine.ordering.payments.Reconciliation.Report;
+import grapevine.ordering.payments.Reconciliation.Run;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Compares the book with an account at the provider, both ways, one page a try. It moves no money.
- * What asking can mend, it leaves to the payment's own action. The rest becomes {@link MoneyCase}s.
+ * What asking can mend, it leaves to the payment's own action. The rest becomes {@link PaymentIssue}s.
  */
-public record Reconciler(PaymentProvider provider) implements Performer {
+public record Reconciler(PaymentProvider provider) implements ActionPerformer {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
   private static final long DAY = TimeUnit.DAYS.toMillis(1);
@@ -51,37 +51,37 @@ public record Reconciler(PaymentProvider provider) implements Performer {
   private static final int READS_MAX = 3;
 
   @Override
-  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
     String account = action.task().subject();
-    Comparison known =
+    Reconciliation known =
         states
-            .newest(state -> state.fact(Comparison.key(account), Comparison.class))
-            .orElse(new Comparison(account, null, null));
+            .newest(state -> state.fact(Reconciliation.key(account), Reconciliation.class))
+            .orElse(new Reconciliation(account, null, null));
     try {
-      return new Try(provider, states, known, nowMillis).make();
+      return new PageAttempt(provider, states, known, nowMillis).make();
     } catch (PaymentProvider.Failure failure) {
       long pause = Math.min((10 * SECOND) << Math.min(action.failures(), 10), 60 * MINUTE);
       Attempt failed = Attempt.failed(failure.getMessage(), nowMillis + pause);
       // The provider may have refused the cursor, so the run begins again.
       return failure.isRefusal() && known.running() != null
-          ? failed.finding(new NoteComparison(new Comparison(account, known.last(), null)))
+          ? failed.finding(new RecordReconciliation(new Reconciliation(account, known.last(), null)))
           : failed;
     }
   }
 
   private record Row(ListCursor place, Payment book) {}
 
-  private static final class Try {
+  private static final class PageAttempt {
     private final PaymentProvider provider;
-    private final CommittedStates states;
-    private final Comparison known;
+    private final CommittedStateSource states;
+    private final Reconciliation known;
     private final long nowMillis;
     private final Run run;
     private final List<Integer> unlisted;
     private final List<ForcedOperation> findings = new ArrayList<>();
     private Report report;
 
-    Try(PaymentProvider provider, CommittedStates states, Comparison known, long nowMillis) {
+    PageAttempt(PaymentProvider provider, CommittedStateSource states, Reconciliation known, long nowMillis) {
       this.provider = provider;
       this.states = states;
       this.known = known;
@@ -104,23 +104,23 @@ public record Reconciler(PaymentProvider provider) implements Performer {
       long lastRunMillis = report.sinceMillis() + PAYMENT_MILLIS;
       String cursor =
           switch (run.part()) {
-            case PAYMENTS -> compare(Extract.Of.PAYMENTS, report.sinceMillis());
-            case REFUNDS -> compare(Extract.Of.REFUNDS, lastRunMillis - REFUND_MILLIS);
-            case DISPUTES -> compare(Extract.Of.DISPUTES, lastRunMillis - DISPUTE_MILLIS);
+            case PAYMENTS -> compare(ProviderListPage.Kind.PAYMENTS, report.sinceMillis());
+            case REFUNDS -> compare(ProviderListPage.Kind.REFUNDS, lastRunMillis - REFUND_MILLIS);
+            case DISPUTES -> compare(ProviderListPage.Kind.DISPUTES, lastRunMillis - DISPUTE_MILLIS);
             case COUNT -> count();
             case CHECK -> check();
           };
       Part next = cursor == null ? after(run.part()) : run.part();
       long againAtMillis = nowMillis + PAUSE_MILLIS + findings.size() * PAUSE_PER_FINDING_MILLIS;
-      Comparison after;
+      Reconciliation after;
       if (next == null) {
-        after = new Comparison(known.account(), report, null);
-        againAtMillis = Math.max(againAtMillis, report.startedAtMillis() + Comparison.EVERY_MILLIS);
+        after = new Reconciliation(known.account(), report, null);
+        againAtMillis = Math.max(againAtMillis, report.startedAtMillis() + Reconciliation.EVERY_MILLIS);
       } else {
         after =
-            new Comparison(known.account(), known.last(), new Run(report, next, cursor, unlisted));
+            new Reconciliation(known.account(), known.last(), new Run(report, next, cursor, unlisted));
       }
-      Attempt attempt = Attempt.later(againAtMillis).finding(new NoteComparison(after));
+      Attempt attempt = Attempt.later(againAtMillis).finding(new RecordReconciliation(after));
       for (ForcedOperation finding : findings) {
         attempt = attempt.finding(finding);
       }
@@ -139,17 +139,17 @@ public record Reconciler(PaymentProvider provider) implements Performer {
     }
 
     /** Like the other parts, this returns the cursor of its next page, or null. */
-    private String compare(Extract.Of what, long sinceMillis) throws PaymentProvider.Failure {
-      Extract page = provider.list(known.account(), what, Math.max(0, sinceMillis), run.cursor());
+    private String compare(ProviderListPage.Kind what, long sinceMillis) throws PaymentProvider.Failure {
+      ProviderListPage page = provider.list(known.account(), what, Math.max(0, sinceMillis), run.cursor());
       report = report.counting(what, page.lines().size());
-      for (Extract.Line line : page.lines()) {
+      for (ProviderListPage.Line line : page.lines()) {
         // People can change the order's id in the provider's dashboard.
-        if (CanonicalHash.parseOrderId(line.orderId()).isPresent()) {
+        if (DerivedIds.parseOrderId(line.orderId()).isPresent()) {
           Payment book = fact(Payment.key(line.orderId()), Payment.class).orElse(null);
-          if (what == Extract.Of.PAYMENTS && Differences.isOf(line, book) && isCounted(book)) {
+          if (what == ProviderListPage.Kind.PAYMENTS && Discrepancies.isOf(line, book) && isCounted(book)) {
             add(book, -1);
           }
-          Differences.between(line, book).ifPresent(found -> note(line.orderId(), book, found));
+          Discrepancies.between(line, book).ifPresent(found -> note(line.orderId(), book, found));
         }
       }
       return page.next();
@@ -184,18 +184,18 @@ public record Reconciler(PaymentProvider provider) implements Performer {
         }
         add(book, -1);
         long pence =
-            book.stage() == Statement.Stage.HELD ? book.checkout().pence() : book.takePence();
+            book.stage() == ProviderStatus.Stage.HELD ? book.checkout().pence() : book.takePence();
         String paymentId = book.statement().paymentId();
         note(
             book.orderId(),
             book,
-            new MoneyCase(MoneyCase.Kind.PAYMENT_MISSING, paymentId, pence, failure.getMessage()));
+            new PaymentIssue(PaymentIssue.Kind.PAYMENT_MISSING, paymentId, pence, failure.getMessage()));
       }
     }
 
     /** The account's books, the one that changed last first. */
     private List<Row> books() {
-      long audience = Subjects.of(Payment.audienceOf(known.account()));
+      long audience = IndexKeys.of(Payment.audienceOf(known.account()));
       ListCursor after = ListCursor.decodeOrStart(run.cursor());
       return states
           .newest(
@@ -220,21 +220,21 @@ public record Reconciler(PaymentProvider provider) implements Performer {
       return book.heldAtMillis() != null
           && book.heldAtMillis() > report.sinceMillis() + MARGIN_MILLIS
           && book.heldAtMillis() < report.startedAtMillis() - MARGIN_MILLIS
-          && book.stage() != Statement.Stage.RELEASED;
+          && book.stage() != ProviderStatus.Stage.RELEASED;
     }
 
-    private void note(String orderId, Payment book, MoneyCase found) {
-      if (found.kind().source == MoneyCase.Source.MENDED) {
+    private void note(String orderId, Payment book, PaymentIssue found) {
+      if (found.kind().source == PaymentIssue.Source.MENDED) {
         if (isAboutToAsk(book)) {
           return;
         }
-        findings.add(new AskProvider(orderId, nowMillis));
+        findings.add(new RefreshPayment(orderId, nowMillis));
       } else if (isTickedOff(orderId, found)) {
         return;
       } else {
-        findings.add(new NoteCase(orderId, found, false, nowMillis));
+        findings.add(new RecordPaymentIssue(orderId, found, false, nowMillis));
       }
-      report = report.plus(new Comparison.Difference(orderId, found));
+      report = report.plus(new Reconciliation.Difference(orderId, found));
     }
 
     /** A payment that is under way differs for a moment. */
@@ -248,8 +248,8 @@ public record Reconciler(PaymentProvider provider) implements Performer {
           .isPresent();
     }
 
-    private boolean isTickedOff(String orderId, MoneyCase found) {
-      return fact(OrderCases.key(orderId), OrderCases.class)
+    private boolean isTickedOff(String orderId, PaymentIssue found) {
+      return fact(OrderPaymentIssues.key(orderId), OrderPaymentIssues.class)
           .filter(cases -> cases.tickedOff().contains(found.id()))
           .isPresent();
     }
@@ -263,7 +263,7 @@ public record Reconciler(PaymentProvider provider) implements Performer {
     }
 
     private static int bucketOf(Payment book) {
-      return Math.floorMod(Subjects.of(book.orderId()), BUCKETS);
+      return Math.floorMod(IndexKeys.of(book.orderId()), BUCKETS);
     }
 
     private <T> Optional<T> fact(String key, Class<T> type) {

@@ -1,6 +1,6 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 
 /**
  * A part of the map, about 11 by 13 km in Britain. Offers are listed by the cell in which they are
@@ -30,6 +30,6 @@ public record OfferCell(int north, int east) {
 
   /** The key under which its offers are listed and watched. */
   public long key() {
-    return Subjects.ofCustomer("offers-in/" + north + "/" + east);
+    return IndexKeys.ofCustomer("offers-in/" + north + "/" + east);
   }
 }

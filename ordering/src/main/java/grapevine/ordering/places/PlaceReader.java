@@ -3,11 +3,11 @@ package grapevine.ordering.places;
 import grapevine.ordering.Answer;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.places.ProviderFact.AreaLoaded;
-import grapevine.ordering.places.ProviderFact.AreaWanted;
-import grapevine.ordering.places.ProviderFact.PostcodeResolved;
-import grapevine.ordering.places.ProviderFact.PostcodeWanted;
-import grapevine.ordering.places.ProviderFact.RatingsWanted;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
 import grapevine.ordering.state.CommittedState;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * Reads from one committed state where postcodes are and which data is loaded around them. It also
  * decides what to ask providers for.
  */
-public record PlaceReader(FactReader facts, CatalogueQueries catalogue, ProviderMode providers) {
+public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenDataMode providers) {
   /**
    * The position of a postcode, if it is known, and requests to providers that could improve the
    * answer.
@@ -26,13 +26,13 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
    * @param isDenied whether the provider says that there is no such postcode
    */
   public record Found(
-      Postcode postcode, Optional<Place> place, boolean isDenied, List<ProviderFact.Want> wants) {
+      Postcode postcode, Optional<Place> place, boolean isDenied, List<OpenDataUpdate.DataRequest> wants) {
     public boolean isExact() {
       return place.filter(Place::isExact).isPresent();
     }
 
-    public Found and(List<ProviderFact.Want> more) {
-      List<ProviderFact.Want> all = new ArrayList<>(wants);
+    public Found and(List<OpenDataUpdate.DataRequest> more) {
+      List<OpenDataUpdate.DataRequest> all = new ArrayList<>(wants);
       all.addAll(more);
       return new Found(postcode, place, isDenied, all);
     }
@@ -60,10 +60,10 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
    * @param isDegraded whether the map must be asked for new data
    */
   public record Area(
-      Optional<AreaLoaded> loaded, boolean isDegraded, List<ProviderFact.Want> wants) {}
+      Optional<AreaLoaded> loaded, boolean isDegraded, List<OpenDataUpdate.DataRequest> wants) {}
 
   public Found find(Postcode postcode, long atMillis) throws CommittedState.Outdated {
-    PostcodeChain.Known known =
+    PostcodeLocator.Result known =
         catalogue
             .places()
             .find(postcode, resolved(postcode), atMillis, providers.with(facts.settings()));
@@ -71,7 +71,7 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
         postcode,
         known.place(),
         known.isDenied(),
-        known.isWanted() ? List.of(PostcodeWanted.now(postcode, atMillis)) : List.of());
+        known.isWanted() ? List.of(PostcodeRequested.now(postcode, atMillis)) : List.of());
   }
 
   private Optional<PostcodeResolved> resolved(Postcode postcode) throws CommittedState.Outdated {
@@ -94,10 +94,10 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
     Tile tile = place.tile();
     Optional<AreaLoaded> loaded = provided().area(tile);
     boolean isFresh =
-        loaded.filter(area -> Freshness.AREA.isFresh(area.fetchedAtMillis(), atMillis)).isPresent();
+        loaded.filter(area -> CacheLifetime.AREA.isFresh(area.fetchedAtMillis(), atMillis)).isPresent();
     // If only the position of the outcode is known, the tile is not known.
     if (providers.asks() && !isFresh && place.isExact()) {
-      return new Area(usable(loaded, atMillis), true, List.of(AreaWanted.now(tile, atMillis)));
+      return new Area(usable(loaded, atMillis), true, List.of(AreaRequested.now(tile, atMillis)));
     }
     // If the area is not fresh, the ratings are fetched together with the map.
     boolean areRatingsWanted =
@@ -105,11 +105,11 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
     return new Area(
         usable(loaded, atMillis),
         false,
-        areRatingsWanted ? List.of(RatingsWanted.now(tile, atMillis)) : List.of());
+        areRatingsWanted ? List.of(RatingsRequested.now(tile, atMillis)) : List.of());
   }
 
   private static Optional<AreaLoaded> usable(Optional<AreaLoaded> loaded, long atMillis) {
-    return loaded.filter(area -> Freshness.AREA.isUsable(area.fetchedAtMillis(), atMillis));
+    return loaded.filter(area -> CacheLifetime.AREA.isUsable(area.fetchedAtMillis(), atMillis));
   }
 
   /** The providers whose data a loaded area contains. */
@@ -149,7 +149,7 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
   private Answer postcodes(PlaceQuery.ListPostcodes list) throws CommittedState.Outdated {
     String prefix = list.prefix().replace(" ", "");
     TreeSet<Postcode> found = new TreeSet<>();
-    for (PostcodeResolved resolved : provided().postcodes(ProviderKeys.areaOf(prefix))) {
+    for (PostcodeResolved resolved : provided().postcodes(OpenDataKeys.areaOf(prefix))) {
       if (resolved.known()) {
         found.add(resolved.postcode());
       }
@@ -162,7 +162,7 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, Provider
             .toList());
   }
 
-  private ProviderReader provided() {
-    return new ProviderReader(facts.committed());
+  private OpenDataReader provided() {
+    return new OpenDataReader(facts.committed());
   }
 }

@@ -2,8 +2,8 @@ package grapevine.ordering.places;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import grapevine.ordering.text.TypedDistricts;
-import grapevine.ordering.text.TypedPostcode;
+import grapevine.ordering.text.ParsedDistricts;
+import grapevine.ordering.text.PostcodeParser;
 import java.util.Optional;
 
 /**
@@ -12,14 +12,14 @@ import java.util.Optional;
  */
 public record Postcode(@JsonValue String text) implements Comparable<Postcode> {
   public Postcode {
-    if (!TypedPostcode.parse(text).filter(text::equals).isPresent()) {
+    if (!PostcodeParser.parse(text).filter(text::equals).isPresent()) {
       throw new IllegalArgumentException("not a UK postcode in canonical spelling, like DH1 3LE");
     }
   }
 
-  /** Accepts any spelling that {@link TypedPostcode} can read; empty when the shape is wrong. */
+  /** Accepts any spelling that {@link PostcodeParser} can read; empty when the shape is wrong. */
   public static Optional<Postcode> parse(String input) {
-    return TypedPostcode.parse(input).map(Postcode::new);
+    return PostcodeParser.parse(input).map(Postcode::new);
   }
 
   @JsonCreator
@@ -35,7 +35,7 @@ public record Postcode(@JsonValue String text) implements Comparable<Postcode> {
 
   /** Whether its district can exist. GIR 0AA belonged to a bank and not to a place. */
   public boolean hasPlace() {
-    return TypedDistricts.isPossible(outcode());
+    return ParsedDistricts.isPossible(outcode());
   }
 
   @Override

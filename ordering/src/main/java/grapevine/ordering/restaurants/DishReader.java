@@ -3,9 +3,9 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.answer.Registers;
-import grapevine.ordering.answer.Registers.Written;
-import grapevine.ordering.restaurants.KitchenEdit.MenuDish;
+import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.answer.LastWriteRegisters.ValueWithRow;
+import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
@@ -26,51 +26,51 @@ import java.util.function.ToLongBiFunction;
  * replaces the built-in one. Dishes that were added one by one follow it. Of each dish the newest
  * edit counts, by whichever way it was made.
  */
-record DishReader(CommittedState committed, Registers registers, String restaurantId) {
+record DishReader(CommittedState committed, LastWriteRegisters registers, String restaurantId) {
   /**
    * @param added how many were added one by one, and are not part of a menu saved since then
    * @param isOwnMenu whether a saved menu has replaced what was invented
    */
-  record Dishes(List<KitchenDish> all, int added, boolean isOwnMenu) {}
+  record Dishes(List<ConfiguredDish> all, int added, boolean isOwnMenu) {}
 
-  Dishes read(List<KitchenDish> builtIn) throws CommittedState.Outdated {
-    Optional<Written<KitchenEdit.SetMenu>> saved =
+  Dishes read(List<ConfiguredDish> builtIn) throws CommittedState.Outdated {
+    Optional<ValueWithRow<RestaurantEdit.SetMenu>> saved =
         registers.newestRow(
-            KitchenEdit.SetMenu.class,
-            KitchenEdit.SetMenu.KIND.register(restaurantId),
-            KitchenEdit.SetMenu.KIND,
+            RestaurantEdit.SetMenu.class,
+            RestaurantEdit.SetMenu.KIND.register(restaurantId),
+            RestaurantEdit.SetMenu.KIND,
             facts -> facts.restaurantId().equals(restaurantId));
-    List<KitchenDish> dishes = new ArrayList<>(builtIn);
+    List<ConfiguredDish> dishes = new ArrayList<>(builtIn);
     if (saved.isPresent()) {
       dishes.clear();
       for (MenuDish dish : saved.get().value().dishes()) {
-        dishes.add(KitchenDish.of(dish.itemId(), dish.dish()));
+        dishes.add(ConfiguredDish.of(dish.itemId(), dish.dish()));
       }
     }
     int inMenu = dishes.size();
     dishes.addAll(addedBeside(dishes));
-    Edits<KitchenEdit.EditDish> edits =
-        new Edits<>(KitchenEdit.EditDish.class, KitchenEdit.EditDish::itemId, RestaurantKeys::dish);
-    Edits<KitchenEdit.SwitchDish> switches =
+    Edits<RestaurantEdit.EditDish> edits =
+        new Edits<>(RestaurantEdit.EditDish.class, RestaurantEdit.EditDish::itemId, RestaurantKeys::dish);
+    Edits<RestaurantEdit.SetDishAvailability> switches =
         new Edits<>(
-            KitchenEdit.SwitchDish.class,
-            KitchenEdit.SwitchDish::itemId,
+            RestaurantEdit.SetDishAvailability.class,
+            RestaurantEdit.SetDishAvailability::itemId,
             RestaurantKeys::dishSwitch);
-    List<KitchenDish> unedited = List.copyOf(dishes);
+    List<ConfiguredDish> unedited = List.copyOf(dishes);
     for (int i = 0; i < dishes.size(); i++) {
       String id = dishes.get(i).id();
-      Optional<Written<KitchenEdit.SetMenu>> menu = i < inMenu ? saved : Optional.empty();
-      KitchenDish edited = edited(dishes.get(i), menu, edits.newest(id));
+      Optional<ValueWithRow<RestaurantEdit.SetMenu>> menu = i < inMenu ? saved : Optional.empty();
+      ConfiguredDish edited = edited(dishes.get(i), menu, edits.newest(id));
       dishes.set(i, switches.newest(id).map(last -> switched(edited, last.value())).orElse(edited));
     }
     return new Dishes(
-        MenuOrder.afterEdits(unedited, dishes),
+        MenuSorting.afterEdits(unedited, dishes),
         dishes.size() - inMenu,
         saved.isPresent() && !isAnyClaimInvented(dishes, builtIn));
   }
 
   /** An import keeps the built-in dishes that its file does not name. */
-  private static boolean isAnyClaimInvented(List<KitchenDish> dishes, List<KitchenDish> builtIn) {
+  private static boolean isAnyClaimInvented(List<ConfiguredDish> dishes, List<ConfiguredDish> builtIn) {
     Set<DishDetails> invented = new HashSet<>();
     builtIn.stream()
         .filter(dish -> Boolean.TRUE.equals(dish.allergensStated()))
@@ -83,22 +83,22 @@ record DishReader(CommittedState committed, Registers registers, String restaura
    * The dishes that the owner has added, the oldest first. Concurrent updates can exceed the limit.
    * Then only the newest dishes are kept.
    */
-  private List<KitchenDish> addedBeside(List<KitchenDish> menu) throws CommittedState.Outdated {
+  private List<ConfiguredDish> addedBeside(List<ConfiguredDish> menu) throws CommittedState.Outdated {
     Set<String> known = new HashSet<>();
     menu.forEach(dish -> known.add(dish.id()));
-    List<KitchenDish> added = new ArrayList<>();
+    List<ConfiguredDish> added = new ArrayList<>();
     for (OperationRow row :
         committed.newest(
             RowIndex.AUDIENCE,
             RestaurantKeys.dishesOf(restaurantId),
-            KitchenEdit.AddDish.KIND,
+            RestaurantEdit.AddDish.KIND,
             ListCursor.START,
             Bounds.DISHES_ADDED)) {
-      row.as(KitchenEdit.AddDish.class)
+      row.as(RestaurantEdit.AddDish.class)
           // Two restaurants can have the same fingerprint.
           .filter(facts -> facts.restaurantId().equals(restaurantId))
           .filter(facts -> known.add(facts.itemId()))
-          .ifPresent(facts -> added.add(KitchenDish.of(facts.itemId(), facts.dish())));
+          .ifPresent(facts -> added.add(ConfiguredDish.of(facts.itemId(), facts.dish())));
     }
     Collections.reverse(added);
     return added;
@@ -107,21 +107,21 @@ record DishReader(CommittedState committed, Registers registers, String restaura
   /**
    * @param saved the saved menu that has the dish
    */
-  private static KitchenDish edited(
-      KitchenDish dish,
-      Optional<Written<KitchenEdit.SetMenu>> saved,
-      Optional<Written<KitchenEdit.EditDish>> edit) {
+  private static ConfiguredDish edited(
+      ConfiguredDish dish,
+      Optional<ValueWithRow<RestaurantEdit.SetMenu>> saved,
+      Optional<ValueWithRow<RestaurantEdit.EditDish>> edit) {
     boolean isNewest = edit.isPresent() && (saved.isEmpty() || edit.get().isNewerThan(saved.get()));
     return isNewest ? dish.editedTo(edit.get().value().dish()) : dish;
   }
 
   /** The edits of one kind, read at once for all dishes, because a menu can have a thousand. */
-  private final class Edits<T extends KitchenEdit> {
+  private final class Edits<T extends RestaurantEdit> {
     private final Class<T> type;
     private final OperationKind kind;
     private final Function<T, String> dishOf;
     private final ToLongBiFunction<String, String> register;
-    private final Optional<Map<String, Written<T>>> all;
+    private final Optional<Map<String, ValueWithRow<T>>> all;
 
     Edits(Class<T> type, Function<T, String> dishOf, ToLongBiFunction<String, String> register)
         throws CommittedState.Outdated {
@@ -132,7 +132,7 @@ record DishReader(CommittedState committed, Registers registers, String restaura
       this.all = registers.allOf(type, restaurantId, kind, dishOf);
     }
 
-    Optional<Written<T>> newest(String dish) throws CommittedState.Outdated {
+    Optional<ValueWithRow<T>> newest(String dish) throws CommittedState.Outdated {
       return all.isPresent()
           ? Optional.ofNullable(all.get().get(dish))
           : registers.newestRow(
@@ -144,7 +144,7 @@ record DishReader(CommittedState committed, Registers registers, String restaura
     }
   }
 
-  private static KitchenDish switched(KitchenDish dish, KitchenEdit.SwitchDish turned) {
+  private static ConfiguredDish switched(ConfiguredDish dish, RestaurantEdit.SetDishAvailability turned) {
     Long until = turned.untilMillis();
     return dish.switchedTo(turned.inStock(), until == null ? null : Rfc3339.ofMillis(until));
   }

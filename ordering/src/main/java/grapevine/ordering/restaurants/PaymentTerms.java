@@ -3,13 +3,13 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.Registers;
+import grapevine.ordering.answer.LastWriteRegisters;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.state.CommittedState;
 import java.util.List;
 import java.util.Objects;
@@ -39,23 +39,23 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
       return null;
     }
     boolean isInvented =
-        !CanonicalHash.isOwnRestaurant(restaurantId)
-            && !ProviderFact.RestaurantFound.isId(restaurantId);
+        !DerivedIds.isOwnRestaurant(restaurantId)
+            && !OpenDataUpdate.RestaurantFound.isId(restaurantId);
     List<PaymentMethod> methods =
-        Registers.remembered(
-                KitchenEdit.SetPaymentMethods.class,
-                KitchenEdit.SetPaymentMethods.KIND,
-                KitchenEdit::restaurantId,
+        LastWriteRegisters.remembered(
+                RestaurantEdit.SetPaymentMethods.class,
+                RestaurantEdit.SetPaymentMethods.KIND,
+                RestaurantEdit::restaurantId,
                 restaurantId,
                 facts)
-            .map(KitchenEdit.SetPaymentMethods::methods)
+            .map(RestaurantEdit.SetPaymentMethods::methods)
             .orElse(isInvented ? List.of(PaymentMethod.values()) : List.of());
     Settings settings = facts.settings();
-    Optional<KitchenEdit.SetStripeAccount> given =
-        Registers.remembered(
-            KitchenEdit.SetStripeAccount.class,
-            KitchenEdit.SetStripeAccount.KIND,
-            KitchenEdit::restaurantId,
+    Optional<RestaurantEdit.SetStripeAccount> given =
+        LastWriteRegisters.remembered(
+            RestaurantEdit.SetStripeAccount.class,
+            RestaurantEdit.SetStripeAccount.KIND,
+            RestaurantEdit::restaurantId,
             restaurantId,
             facts);
     // A change of the business must not send a restaurant's money to somebody else, and an invented
@@ -64,7 +64,7 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
         settings.business() == Settings.Business.ONE_RESTAURANT && !isInvented;
     String account =
         given
-            .map(KitchenEdit.SetStripeAccount::account)
+            .map(RestaurantEdit.SetStripeAccount::account)
             .orElse(usesKeysAccount ? "" : isInvented && given.isEmpty() ? DEMO_ACCOUNT : null);
     return new PaymentTerms(methods, account, settings.onlinePayments());
   }

@@ -2,13 +2,13 @@ package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.text.FoldedText;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,12 +105,12 @@ public record Restaurant(
   }
 
   /** The built-in data in the form that the owner edits. */
-  public Kitchen kitchen() {
-    List<KitchenDish> dishes = new ArrayList<>();
+  public RestaurantConfiguration kitchen() {
+    List<ConfiguredDish> dishes = new ArrayList<>();
     for (Menu.Category category : menu.categories()) {
-      category.items().forEach(item -> dishes.add(KitchenDish.of(category.name(), item)));
+      category.items().forEach(item -> dishes.add(ConfiguredDish.of(category.name(), item)));
     }
-    return new Kitchen(id, dishes, 0, hours, null, terms, shownProfile(), isListed);
+    return new RestaurantConfiguration(id, dishes, 0, hours, null, terms, shownProfile(), isListed);
   }
 
   /** The owner's profile, or what the built-in data says in its place. */
@@ -126,8 +126,8 @@ public record Restaurant(
             null,
             position.latitude(),
             position.longitude(),
-            offers(Service.DELIVERY),
-            offers(Service.COLLECTION),
+            offers(FulfilmentType.DELIVERY),
+            offers(FulfilmentType.COLLECTION),
             terms.radiusMetres(),
             List.of(),
             preparationMinutes,
@@ -137,7 +137,7 @@ public record Restaurant(
   /**
    * @param isDemo whether the menu still contains invented dishes
    */
-  public Restaurant runAs(Kitchen kitchen, boolean isDemo) {
+  public Restaurant runAs(RestaurantConfiguration kitchen, boolean isDemo) {
     Menu shown = new Menu(id, isDemo, kitchen.categories());
     long paused = kitchen.pausedUntilMillis() == null ? 0 : kitchen.pausedUntilMillis();
     return with(kitchen.terms(), kitchen.hours(), shown, paused, kitchen.listed() == null);
@@ -171,12 +171,12 @@ public record Restaurant(
     return real == null ? List.of(cuisine) : real.cuisines();
   }
 
-  public boolean offers(Service service) {
+  public boolean offers(FulfilmentType service) {
     return profile == null ? real == null || real.offers(service) : profile.offers(service);
   }
 
-  List<Service> services() {
-    return Stream.of(Service.values()).filter(this::offers).toList();
+  List<FulfilmentType> services() {
+    return Stream.of(FulfilmentType.values()).filter(this::offers).toList();
   }
 
   /** The postcode that its owner states, or that it was invented for. */
@@ -287,10 +287,10 @@ public record Restaurant(
    * @param metres the way to the customer; 0 for an order that the customer collects; null if it is
    *     not known
    */
-  public Timing timing(Integer metres, Long wantedAtMillis) {
+  public OrderTiming timing(Integer metres, Long wantedAtMillis) {
     return metres == null
-        ? new Timing(preparationMinutes, 0, wantedAtMillis, null, true)
-        : new Timing(preparationMinutes, metres / METRES_A_MINUTE, wantedAtMillis);
+        ? new OrderTiming(preparationMinutes, 0, wantedAtMillis, null, true)
+        : new OrderTiming(preparationMinutes, metres / METRES_A_MINUTE, wantedAtMillis);
   }
 
   /** [from, to] minutes, rounded up to five. Without a distance, only those of the kitchen. */

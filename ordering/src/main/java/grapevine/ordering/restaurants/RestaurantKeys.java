@@ -2,7 +2,7 @@ package grapevine.ordering.restaurants;
 
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -21,21 +21,21 @@ public final class RestaurantKeys {
 
   /** The audience of a restaurant's edits, except new dishes and profiles. */
   public static long editsOf(String restaurantId) {
-    return Subjects.of("kitchen/" + restaurantId);
+    return IndexKeys.of("kitchen/" + restaurantId);
   }
 
   /** The audience of all profiles. The restaurants that owners have opened are found by it. */
   public static long profiles() {
-    return Subjects.of("profiles");
+    return IndexKeys.of("profiles");
   }
 
   public static long dishesOf(String restaurantId) {
-    return Subjects.of("dishes/" + restaurantId);
+    return IndexKeys.of("dishes/" + restaurantId);
   }
 
   /** The subject of a dish's edits. */
   public static long dish(String restaurantId, String itemId) {
-    return Subjects.of("dish/" + restaurantId + "/" + itemId);
+    return IndexKeys.of("dish/" + restaurantId + "/" + itemId);
   }
 
   /**
@@ -43,11 +43,11 @@ public final class RestaurantKeys {
    * rows of one kind do not hide those of the other.
    */
   public static long dishSwitch(String restaurantId, String itemId) {
-    return Subjects.of("switch/" + restaurantId + "/" + itemId);
+    return IndexKeys.of("switch/" + restaurantId + "/" + itemId);
   }
 
   public static long favouritesOf(String customerId) {
-    return Subjects.of("favourites/" + customerId);
+    return IndexKeys.of("favourites/" + customerId);
   }
 
   static OperationType ofDish(
@@ -77,6 +77,6 @@ public final class RestaurantKeys {
   }
 
   static long favourite(String customerId, String restaurantId) {
-    return Subjects.of("favourite/" + customerId + "/" + restaurantId);
+    return IndexKeys.of("favourite/" + customerId + "/" + restaurantId);
   }
 }

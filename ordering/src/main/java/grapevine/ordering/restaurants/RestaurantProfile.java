@@ -3,7 +3,7 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
@@ -85,7 +85,7 @@ public record RestaurantProfile(
   }
 
   /** Whether the food can reach the customer in this way. */
-  public boolean offers(Service service) {
-    return service == Service.DELIVERY ? delivery : collection;
+  public boolean offers(FulfilmentType service) {
+    return service == FulfilmentType.DELIVERY ? delivery : collection;
   }
 }

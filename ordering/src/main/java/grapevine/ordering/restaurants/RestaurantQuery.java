@@ -73,7 +73,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record FoundKitchen(Kitchen kitchen) implements Answer {}
+  record FoundKitchen(RestaurantConfiguration kitchen) implements Answer {}
 
   /**
    * All favourites of a customer, the newest first. They are few, so there are no pages.
@@ -123,5 +123,5 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record FoundDrivers(String restaurantId, Drivers drivers) implements Answer {}
+  record FoundDrivers(String restaurantId, DriverPolicy drivers) implements Answer {}
 }

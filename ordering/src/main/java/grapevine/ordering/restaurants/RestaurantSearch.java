@@ -1,17 +1,17 @@
 package grapevine.ordering.restaurants;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.CatalogueQueries.Shown;
+import grapevine.ordering.catalogue.CatalogueQueries.ListMetadata;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.DemoTown;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.reviews.Rating;
-import grapevine.ordering.text.IndexedWords.Sought;
+import grapevine.ordering.text.IndexedWords.Search;
 import grapevine.ordering.text.SearchWords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,16 +34,16 @@ public record RestaurantSearch(Catalogue catalogue) {
   public <E extends Exception> Answer find(
       RestaurantQuery.FindRestaurants query,
       Optional<Place> place,
-      Collection<RestaurantCard> candidates,
+      Collection<RestaurantSearchEntry> candidates,
       Rating.Reader<E> ratings,
-      Shown shown)
+      ListMetadata shown)
       throws E {
     SearchCursor cursor = SearchCursor.of(query);
-    Wanted wanted = wanted(query);
+    Criteria wanted = wanted(query);
     // A city has thousands, of which one page is shown: only those are put in order.
     Queue<Found> inOrder = new PriorityQueue<>(bySort(query.sort()));
     boolean isServed = false;
-    for (RestaurantCard card : candidates) {
+    for (RestaurantSearchEntry card : candidates) {
       Restaurant restaurant = card.restaurant();
       Integer metres = restaurant.metresTo(place);
       boolean delivers =
@@ -84,7 +84,7 @@ public record RestaurantSearch(Catalogue catalogue) {
    * @param metres null if it is not known
    * @param rating only read if it decides the order
    */
-  private record Found(RestaurantCard card, Integer metres, Rating rating) {
+  private record Found(RestaurantSearchEntry card, Integer metres, Rating rating) {
     String id() {
       return card.id();
     }
@@ -131,7 +131,7 @@ public record RestaurantSearch(Catalogue catalogue) {
     if (restaurant.real() != null) {
       return Attribution.OSM.source();
     }
-    return CanonicalHash.isOwnRestaurant(restaurant.id()) ? OWN : Catalogue.SOURCE;
+    return DerivedIds.isOwnRestaurant(restaurant.id()) ? OWN : Catalogue.SOURCE;
   }
 
   private <E extends Exception> RestaurantPage page(
@@ -139,7 +139,7 @@ public record RestaurantSearch(Catalogue catalogue) {
       SearchCursor cursor,
       OpenFirst rest,
       Rating.Reader<E> ratings,
-      Shown shown)
+      ListMetadata shown)
       throws E {
     List<RestaurantSummary> items = new ArrayList<>();
     for (Found found = rest.poll(); found != null; found = rest.poll()) {
@@ -162,36 +162,36 @@ public record RestaurantSearch(Catalogue catalogue) {
     return new RestaurantPage(items, null, shown.isDegraded(), shown.attributions(), null);
   }
 
-  private Wanted wanted(RestaurantQuery.FindRestaurants query) {
-    return new Wanted(
+  private Criteria wanted(RestaurantQuery.FindRestaurants query) {
+    return new Criteria(
         isAbsent(query.cuisine()) ? null : catalogue.soughtCuisine(query.cuisine()),
         isAbsent(query.q()) ? null : readings(query.q()),
         query.openNow() ? query.atMillis() : null);
   }
 
   /** The words as they are, for a place called "Burger Bar", and without those like "bar". */
-  private List<Reading> readings(String typed) {
+  private List<Interpretation> readings(String typed) {
     SearchWords words = SearchWords.of(typed);
-    Reading asTyped = new Reading(new Sought(words), catalogue.soughtCuisine(typed));
+    Interpretation asTyped = new Interpretation(new Search(words), catalogue.soughtCuisine(typed));
     String food = words.food();
     SearchWords ofFood = SearchWords.of(food);
     return food.isEmpty() || ofFood.equals(words)
         ? List.of(asTyped)
-        : List.of(asTyped, new Reading(new Sought(ofFood), catalogue.soughtCuisine(food)));
+        : List.of(asTyped, new Interpretation(new Search(ofFood), catalogue.soughtCuisine(food)));
   }
 
   /**
    * @param kind the words as a cuisine, because "sushi" also means all Japanese restaurants
    */
-  private record Reading(Sought words, String kind) {
-    boolean matches(RestaurantCard card) {
+  private record Interpretation(Search words, String kind) {
+    boolean matches(RestaurantSearchEntry card) {
       return card.kinds().contains(kind) || words.isIn(card.words());
     }
   }
 
   /** What somebody searches for, prepared once for all restaurants. Null is for anything. */
-  private record Wanted(String cuisine, List<Reading> readings, Long openAtMillis) {
-    boolean matches(RestaurantCard card) {
+  private record Criteria(String cuisine, List<Interpretation> readings, Long openAtMillis) {
+    boolean matches(RestaurantSearchEntry card) {
       return (cuisine == null || card.kinds().contains(cuisine))
           && (readings == null || readings.stream().anyMatch(reading -> reading.matches(card)))
           && (openAtMillis == null || card.restaurant().isOpenAt(openAtMillis));

@@ -3,7 +3,7 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.HygieneRating;
 import java.util.List;
 
@@ -38,7 +38,7 @@ public record RestaurantSummary(
     @JsonInclude(JsonInclude.Include.NON_NULL) HygieneRating hygiene,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        List<Service> services,
+        List<FulfilmentType> services,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Shopfront shop) {
   public RestaurantSummary {
     cuisines = List.copyOf(cuisines);

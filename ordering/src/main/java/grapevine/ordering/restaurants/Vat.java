@@ -3,7 +3,7 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.Registers;
+import grapevine.ordering.answer.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +49,7 @@ public record Vat(
 
   /** What a restaurant states now. */
   public static Vat of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
-    return Registers.remembered(
+    return LastWriteRegisters.remembered(
             SetVat.class, SetVat.KIND, SetVat::restaurantId, restaurantId, facts)
         .map(SetVat::vat)
         .orElse(NONE);

@@ -2,7 +2,7 @@ package grapevine.ordering.reviews;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.state.IndexedFields;
@@ -24,7 +24,7 @@ public record AnswerReview(String orderId, String reviewId, String text, long at
           .since(FeatureLevel.SIXTH);
 
   public AnswerReview {
-    CanonicalHash.requireOrderId(orderId);
+    DerivedIds.requireOrderId(orderId);
     Bounds.required("reviewId", reviewId, Bounds.ID_CHARS);
     Bounds.optional("text", text, Bounds.TEXT_CHARS);
   }

@@ -30,10 +30,10 @@ public record ReviewPage(
       String by,
       String at,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String id,
-      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Said answer) {}
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) RestaurantReply answer) {}
 
   /**
    * @param reviewChanged whether the customer has changed the review that the restaurant saw
    */
-  public record Said(String text, String at, boolean reviewChanged) {}
+  public record RestaurantReply(String text, String at, boolean reviewChanged) {}
 }

@@ -2,12 +2,12 @@ package grapevine.ordering.reviews;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.answer.PageCursor;
-import grapevine.ordering.answer.Registers;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * Reads reviews from one committed state. If an order has several reviews, the newest by (lamport,
  * call id) counts. The index lists them newest first, too.
  */
-public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
+public record ReviewReader(CommittedState committed, QueryCaches memory) {
   /** The average of a restaurant is made from at most this many of its newest rows. */
   private static final int COUNTED = 500;
 
@@ -32,7 +32,7 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
    */
   private static final int NEWEST = 3;
 
-  private record Written(OperationRow row, WriteReview facts) {}
+  private record ReviewWithRow(OperationRow row, WriteReview facts) {}
 
   /** The review of an order that counts. */
   public Optional<Review> find(CallId order, String orderId) throws CommittedState.Outdated {
@@ -46,7 +46,7 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
         rows(restaurantId, PageCursor.REVIEWS.decode(list.cursor()), limit + 1);
     List<ReviewPage.Item> items = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(limit, rows.size()))) {
-      Optional<Written> written = read(row, restaurantId);
+      Optional<ReviewWithRow> written = read(row, restaurantId);
       if (written.isPresent() && counts(written.get())) {
         items.add(item(written.get()));
       }
@@ -59,7 +59,7 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
 
   public Answer answer(GetReview get) throws CommittedState.Outdated {
     Optional<CallId> id = Hash128.parseBase32(get.reviewId()).map(Hash128::toCallId);
-    Optional<Written> written =
+    Optional<ReviewWithRow> written =
         id.isEmpty()
             ? Optional.empty()
             : committed
@@ -71,11 +71,11 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
         : new GetReview.FoundReview(written.get().facts.orderId(), item(written.get()));
   }
 
-  private ReviewPage.Item item(Written written) throws CommittedState.Outdated {
+  private ReviewPage.Item item(ReviewWithRow written) throws CommittedState.Outdated {
     Review review = Review.of(written.facts);
     String id = Hash128.of(written.row.callId()).base32();
-    ReviewPage.Said said =
-        new Registers(committed)
+    ReviewPage.RestaurantReply said =
+        new LastWriteRegisters(committed)
             .newest(
                 AnswerReview.class,
                 AnswerReview.KIND.register(review.orderId()),
@@ -84,7 +84,7 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
             .filter(answer -> answer.text() != null)
             .map(
                 answer ->
-                    new ReviewPage.Said(
+                    new ReviewPage.RestaurantReply(
                         answer.text(),
                         Rfc3339.ofMillis(answer.atMillis()),
                         !answer.reviewId().equals(id)))
@@ -104,7 +104,7 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
     TreeSet<String> orders = new TreeSet<>();
     long stars = 0;
     for (OperationRow row : rows(restaurantId, ListCursor.START, COUNTED)) {
-      Optional<Written> written = read(row, restaurantId);
+      Optional<ReviewWithRow> written = read(row, restaurantId);
       // The newest review of an order comes first. Older ones are not counted.
       if (written.isPresent() && orders.add(written.get().facts.orderId())) {
         stars += written.get().facts.stars();
@@ -121,29 +121,29 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
         RowIndex.AUDIENCE, WriteReview.audienceOf(restaurantId), WriteReview.KIND, after, limit);
   }
 
-  private boolean counts(Written written) throws CommittedState.Outdated {
-    CallId order = CanonicalHash.callIdOf(written.facts.orderId()).orElseThrow();
+  private boolean counts(ReviewWithRow written) throws CommittedState.Outdated {
+    CallId order = DerivedIds.callIdOf(written.facts.orderId()).orElseThrow();
     return newest(order, written.facts.orderId())
         .filter(newest -> newest.row.callId().equals(written.row.callId()))
         .isPresent();
   }
 
-  private Optional<Written> newest(CallId order, String orderId) throws CommittedState.Outdated {
+  private Optional<ReviewWithRow> newest(CallId order, String orderId) throws CommittedState.Outdated {
     List<OperationRow> rows =
         committed.newest(
-            RowIndex.SUBJECT, Subjects.ofOrder(order), WriteReview.KIND, ListCursor.START, NEWEST);
+            RowIndex.SUBJECT, IndexKeys.ofOrder(order), WriteReview.KIND, ListCursor.START, NEWEST);
     return rows.stream()
         .flatMap(row -> written(row).stream())
         .filter(written -> written.facts.orderId().equals(orderId))
         .findFirst();
   }
 
-  private static Optional<Written> read(OperationRow row, String restaurantId) {
+  private static Optional<ReviewWithRow> read(OperationRow row, String restaurantId) {
     // Two restaurants can have the same fingerprint.
     return written(row).filter(written -> written.facts.restaurantId().equals(restaurantId));
   }
 
-  private static Optional<Written> written(OperationRow row) {
-    return row.as(WriteReview.class).map(facts -> new Written(row, facts));
+  private static Optional<ReviewWithRow> written(OperationRow row) {
+    return row.as(WriteReview.class).map(facts -> new ReviewWithRow(row, facts));
   }
 }

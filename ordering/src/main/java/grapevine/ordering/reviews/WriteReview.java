@@ -1,10 +1,10 @@
 package grapevine.ordering.reviews;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
@@ -20,7 +20,7 @@ public record WriteReview(
       new OperationType("write-review", WriteReview.class, KIND, WriteReview::index);
 
   public WriteReview {
-    CanonicalHash.requireOrderId(orderId);
+    DerivedIds.requireOrderId(orderId);
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.present("by", by);
     Bounds.number("stars", stars, 1, Bounds.STARS);
@@ -33,14 +33,14 @@ public record WriteReview(
   }
 
   public static long audienceOf(String restaurantId) {
-    return Subjects.of("reviews/" + restaurantId);
+    return IndexKeys.of("reviews/" + restaurantId);
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {
     if (fields.orderId() == null || fields.restaurantId() == null) {
       return Optional.empty();
     }
-    return CanonicalHash.parseOrderId(fields.orderId())
+    return DerivedIds.parseOrderId(fields.orderId())
         .map(
             id ->
                 new IndexEntry(

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /**
  * A restaurant's shop. A picture is a path: that of a photo, or of one of the demo's drawings.
  *
- * @param address the end of its link; see {@link ShopAddress}
+ * @param address the end of its link; see {@link ShopSlug}
  * @param colour as #rrggbb; null if not stated, like logo and cover
  * @param pictures by the id of the dish
  */
@@ -28,10 +28,10 @@ public record Shop(
   /** The shop of a cluster below feature level 6, which stores nothing about shops. */
   public static Shop plain(String restaurantId, String name) {
     return new Shop(
-        restaurantId, ShopAddress.derived(restaurantId, name), null, null, null, Map.of());
+        restaurantId, ShopSlug.derived(restaurantId, name), null, null, null, Map.of());
   }
 
   public String path() {
-    return ShopAddress.PATH + address;
+    return ShopSlug.PATH + address;
   }
 }

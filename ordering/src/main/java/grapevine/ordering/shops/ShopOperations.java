@@ -2,7 +2,7 @@ package grapevine.ordering.shops;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -16,11 +16,11 @@ import java.util.Optional;
 public final class ShopOperations {
   public static final OperationKind KIND = new OperationKind(81, "shop");
 
-  static final long ALL = Subjects.of("shops");
+  static final long ALL = IndexKeys.of("shops");
 
   public static final List<OperationType> TYPES =
       List.of(
-          new OperationType("set-look", SetLook.class)
+          new OperationType("set-look", SetShopBranding.class)
               .keyedBy(KIND, IndexedFields::restaurantId, KIND::register, id -> ALL)
               .since(FeatureLevel.SIXTH),
           new OperationType(
@@ -33,11 +33,11 @@ public final class ShopOperations {
                           .map(id -> photoOf(id, fields.itemId()))
                           .map(register -> new IndexEntry(KIND, register, ALL, fields.lamport())))
               .since(FeatureLevel.SIXTH),
-          new OperationType("set-shop-address", SetShopAddress.class).since(FeatureLevel.SIXTH));
+          new OperationType("set-shop-address", SetShopSlug.class).since(FeatureLevel.SIXTH));
 
   private ShopOperations() {}
 
   static long photoOf(String restaurantId, String itemId) {
-    return Subjects.of("dish-photo/" + restaurantId + "/" + itemId);
+    return IndexKeys.of("dish-photo/" + restaurantId + "/" + itemId);
   }
 }

@@ -2,19 +2,19 @@ package grapevine.ordering.shops;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.Registers;
+import grapevine.ordering.answer.LastWriteRegisters;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.catalogue.Drawings;
+import grapevine.ordering.catalogue.DemoIllustrations;
 import grapevine.ordering.cluster.Settings;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenReader;
-import grapevine.ordering.restaurants.ProfiledRestaurants;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.restaurants.Restaurant;
-import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Answers queries about shops from one committed state. Only the demo's looks are invented. */
-public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledRestaurants profiled) {
+public record ShopReader(FactReader facts, RestaurantReader kitchens, RestaurantsWithProfile profiled) {
   private static final int PAGE_SHOPS = 500;
 
   /** A cluster for one restaurant can have a few former ones, which are off the lists. */
@@ -69,18 +69,18 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
     return new RestaurantQuery.FoundRestaurants(found.page().with(items));
   }
 
-  private Optional<KitchenReader.Run> at(String address) throws CommittedState.Outdated {
-    Optional<KitchenReader.Run> byId = kitchens.find(ShopAddress.idIn(address));
+  private Optional<RestaurantReader.ConfiguredRestaurant> at(String address) throws CommittedState.Outdated {
+    Optional<RestaurantReader.ConfiguredRestaurant> byId = kitchens.find(ShopSlug.idIn(address));
     if (byId.isPresent()) {
       return byId;
     }
-    Optional<SetShopAddress.HolderFact> holder =
-        facts.find(SetShopAddress.HolderFact.key(address), SetShopAddress.HolderFact.class);
+    Optional<SetShopSlug.SlugOwnerFact> holder =
+        facts.find(SetShopSlug.SlugOwnerFact.key(address), SetShopSlug.SlugOwnerFact.class);
     return holder.isEmpty() ? Optional.empty() : kitchens.find(holder.get().restaurantId());
   }
 
   /** The restaurant of a cluster that is for one. */
-  public Optional<KitchenReader.Run> only() throws CommittedState.Outdated {
+  public Optional<RestaurantReader.ConfiguredRestaurant> only() throws CommittedState.Outdated {
     if (facts.settings().business() != Settings.Business.ONE_RESTAURANT) {
       return Optional.empty();
     }
@@ -96,14 +96,14 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
     return shown.size() == 1 ? kitchens.find(shown.get(0).id()) : Optional.empty();
   }
 
-  private Answer found(Optional<KitchenReader.Run> run) throws CommittedState.Outdated {
+  private Answer found(Optional<RestaurantReader.ConfiguredRestaurant> run) throws CommittedState.Outdated {
     if (run.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
     Restaurant restaurant = run.get().restaurant();
     String id = restaurant.id();
     RestaurantProfile profile = restaurant.shownProfile();
-    boolean isInvented = restaurant.real() == null && !CanonicalHash.isOwnRestaurant(id);
+    boolean isInvented = restaurant.real() == null && !DerivedIds.isOwnRestaurant(id);
     RestaurantSummary.Shopfront front = front(id, profile.name(), profile.cuisines(), isInvented);
     Map<String, String> pictures =
         pictures(id, run.get().kitchen().dishes(), isInvented && restaurant.menu().demo());
@@ -112,7 +112,7 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
         given(id).isEmpty() && (restaurant.profile() != null || facts.ownerOf(id).isPresent());
     return new ShopQuery.FoundShop(
         new Shop(id, front.address(), front.colour(), front.logo(), front.cover(), pictures),
-        wantsAddress ? ShopAddress.wishes(id, profile) : List.of(),
+        wantsAddress ? ShopSlug.wishes(id, profile) : List.of(),
         isIndexed(restaurant),
         facts.settings().business() == Settings.Business.ONE_RESTAURANT,
         facts.settings().publicUrl());
@@ -127,39 +127,39 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
   private RestaurantSummary.Shopfront front(
       String id, String name, List<String> cuisines, boolean isInvented)
       throws CommittedState.Outdated {
-    Optional<SetLook> look =
-        Registers.remembered(SetLook.class, ShopOperations.KIND, SetLook::restaurantId, id, facts);
-    Optional<String> colour = look.map(SetLook::colour);
-    Optional<String> cover = look.map(SetLook::cover).map(Photo::path);
+    Optional<SetShopBranding> look =
+        LastWriteRegisters.remembered(SetShopBranding.class, ShopOperations.KIND, SetShopBranding::restaurantId, id, facts);
+    Optional<String> colour = look.map(SetShopBranding::colour);
+    Optional<String> cover = look.map(SetShopBranding::cover).map(Photo::path);
     if (isInvented) {
-      int pick = Math.floorMod(Subjects.of(id), DEMO_COLOURS.size());
+      int pick = Math.floorMod(IndexKeys.of(id), DEMO_COLOURS.size());
       colour = colour.or(() -> Optional.of(DEMO_COLOURS.get(pick)));
-      cover = cover.or(() -> cuisines.stream().findFirst().flatMap(Drawings::ofCuisine));
+      cover = cover.or(() -> cuisines.stream().findFirst().flatMap(DemoIllustrations::ofCuisine));
     }
     return new RestaurantSummary.Shopfront(
         address(id, name),
         colour.orElse(null),
-        look.map(SetLook::logo).map(Photo::path).orElse(null),
+        look.map(SetShopBranding::logo).map(Photo::path).orElse(null),
         cover.orElse(null));
   }
 
   private String address(String id, String name) throws CommittedState.Outdated {
-    return given(id).orElseGet(() -> ShopAddress.derived(id, name));
+    return given(id).orElseGet(() -> ShopSlug.derived(id, name));
   }
 
   private Optional<String> given(String id) throws CommittedState.Outdated {
     return facts
-        .remembered(SetShopAddress.AddressFact.key(id), SetShopAddress.AddressFact.class)
-        .map(SetShopAddress.AddressFact::address);
+        .remembered(SetShopSlug.SlugFact.key(id), SetShopSlug.SlugFact.class)
+        .map(SetShopSlug.SlugFact::address);
   }
 
-  private Map<String, String> pictures(String id, List<KitchenDish> dishes, boolean areInvented)
+  private Map<String, String> pictures(String id, List<ConfiguredDish> dishes, boolean areInvented)
       throws CommittedState.Outdated {
     Map<String, String> pictures =
-        new TreeMap<>(photos(id, dishes.stream().map(KitchenDish::id).toList()));
+        new TreeMap<>(photos(id, dishes.stream().map(ConfiguredDish::id).toList()));
     if (areInvented) {
-      for (KitchenDish dish : dishes) {
-        Drawings.ofDish(dish.name()).ifPresent(drawing -> pictures.putIfAbsent(dish.id(), drawing));
+      for (ConfiguredDish dish : dishes) {
+        DemoIllustrations.ofDish(dish.name()).ifPresent(drawing -> pictures.putIfAbsent(dish.id(), drawing));
       }
     }
     return pictures;
@@ -168,8 +168,8 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
   /** They are remembered together, because each takes a look-up. */
   private Map<String, String> photos(String id, List<String> dishIds)
       throws CommittedState.Outdated {
-    String name = "dish-photos/" + id + "/" + Subjects.of(String.join("/", dishIds));
-    ShopRegisters registers = new ShopRegisters(facts.committed());
+    String name = "dish-photos/" + id + "/" + IndexKeys.of(String.join("/", dishIds));
+    ShopBrandingReader registers = new ShopBrandingReader(facts.committed());
     return facts
         .committed()
         .cached(
@@ -189,9 +189,9 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
     for (String id : ids.stream().skip((page - 1L) * PAGE_SHOPS).limit(PAGE_SHOPS).toList()) {
       // The menu of a restaurant that was opened here is never invented, so it is not read.
       Optional<Restaurant> restaurant =
-          CanonicalHash.isOwnRestaurant(id)
-              ? kitchens.card(id).map(RestaurantCard::restaurant)
-              : kitchens.find(id).map(KitchenReader.Run::restaurant);
+          DerivedIds.isOwnRestaurant(id)
+              ? kitchens.card(id).map(RestaurantSearchEntry::restaurant)
+              : kitchens.find(id).map(RestaurantReader.ConfiguredRestaurant::restaurant);
       if (restaurant.filter(ShopReader::isIndexed).isPresent()) {
         addresses.add(address(id, restaurant.get().name()));
       }

@@ -1,8 +1,8 @@
 package grapevine.ordering.shops;
 
 import grapevine.ordering.Operation;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * <p>Pages may be read from newer and newer states. Then they list every photo that has kept its
  * place all the time, but can miss one that was set or moved meanwhile.
  */
-public record UsedPhotos(CommittedState committed, KitchenReader kitchens) {
+public record UsedPhotos(CommittedState committed, RestaurantReader kitchens) {
   private static final int PAGE_ROWS = 200;
 
   /** Each can cost the reading of a menu. */
@@ -55,9 +55,9 @@ public record UsedPhotos(CommittedState committed, KitchenReader kitchens) {
 
   private void add(OperationRow row, Map<String, Predicate<String>> menus, Set<String> hashes)
       throws CommittedState.Outdated {
-    ShopRegisters registers = new ShopRegisters(committed);
+    ShopBrandingReader registers = new ShopBrandingReader(committed);
     Operation operation = row.as(Operation.class).orElse(null);
-    if (operation instanceof SetLook look) {
+    if (operation instanceof SetShopBranding look) {
       if (registers.look(look.restaurantId()).equals(Optional.of(look))) {
         Stream.of(look.logo(), look.cover()).filter(Objects::nonNull).forEach(hashes::add);
       }
@@ -74,12 +74,12 @@ public record UsedPhotos(CommittedState committed, KitchenReader kitchens) {
   }
 
   private Predicate<String> dishesOf(String restaurantId) throws CommittedState.Outdated {
-    Optional<KitchenReader.Run> run = kitchens.find(restaurantId);
+    Optional<RestaurantReader.ConfiguredRestaurant> run = kitchens.find(restaurantId);
     if (run.isEmpty()) {
       // A member without the demo does not know its restaurants, but must keep their photos.
       return any -> true;
     }
-    return run.get().kitchen().dishes().stream().map(KitchenDish::id).collect(Collectors.toSet())
+    return run.get().kitchen().dishes().stream().map(ConfiguredDish::id).collect(Collectors.toSet())
         ::contains;
   }
 }

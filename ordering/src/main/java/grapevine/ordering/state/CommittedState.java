@@ -1,10 +1,10 @@
 package grapevine.ordering.state;
 
 import grapevine.common.Json;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderChange;
 import grapevine.ordering.orders.OrderProgress;
-import grapevine.ordering.state.Dependencies.Read;
+import grapevine.ordering.state.CacheDependencies.Read;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.Member;
@@ -85,12 +85,12 @@ public final class CommittedState {
     Optional<OrderProgress> live = liveOrder(order);
     return live.isPresent()
         ? live
-        : fold(order, orderAndEvents(order), progress -> OpenWork.factsOf(order));
+        : fold(order, orderAndEvents(order), progress -> WorkListUpdater.factsOf(order));
   }
 
   /** Empty if the order is not in memory. Reads no row. */
   public Optional<OrderProgress> liveOrder(CallId order) {
-    dependOn(Subjects.ofOrder(order));
+    dependOn(IndexKeys.ofOrder(order));
     return isCaching ? view.recent().orders().find(order, view.sequence()) : Optional.empty();
   }
 
@@ -103,8 +103,8 @@ public final class CommittedState {
   public Optional<OrderProgress> fold(
       CallId order, List<OperationRow> rows, Function<OrderProgress, List<CallId>> facts)
       throws Outdated {
-    // OpenWork reports the changes of an order's facts under the order's key.
-    dependOn(Subjects.ofOrder(order));
+    // WorkListUpdater reports the changes of an order's facts under the order's key.
+    dependOn(IndexKeys.ofOrder(order));
     Optional<OrderProgress> progress = OrderProgress.of(order, rows);
     for (CallId fact : progress.map(facts).orElse(List.of())) {
       Optional<OrderChange> change = row(fact).flatMap(OrderChange::of);
@@ -133,18 +133,18 @@ public final class CommittedState {
     return operation(Fact.callId(key)).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
   }
 
-  /** The {@link ListedFact} that stands in a list of this state. */
-  public <T extends ListedFact> T fact(Listing entry, Class<T> type) throws Outdated {
+  /** The {@link WorkListFact} that stands in a list of this state. */
+  public <T extends WorkListFact> T fact(WorkListEntry entry, Class<T> type) throws Outdated {
     OperationRow row = operation(entry.place().callId()).orElseThrow();
     return Fact.read(row, type);
   }
 
   /** The operation of this call id, if it is there, and the events indexed under it. */
   public List<OperationRow> orderAndEvents(CallId order) throws Outdated {
-    dependOn(Subjects.ofOrder(order));
+    dependOn(IndexKeys.ofOrder(order));
     List<OperationRow> rows = new ArrayList<>();
     view.recent().find(order, view.sequence()).ifPresent(rows::add);
-    rows.addAll(recent(RowIndex.SUBJECT, Subjects.ofOrder(order), OperationKind.ORDER_EVENT));
+    rows.addAll(recent(RowIndex.SUBJECT, IndexKeys.ofOrder(order), OperationKind.ORDER_EVENT));
     addUnreplaced(tables().orderAndEvents(order), rows);
     return rows;
   }
@@ -200,24 +200,24 @@ public final class CommittedState {
   }
 
   /** The first orders in this part of a list of open work. */
-  public List<Listing> listed(ListRange range, int limit) throws Outdated {
+  public List<WorkListEntry> listed(ListRange range, int limit) throws Outdated {
     requireNotRecording();
-    Map<ListCursor, RecentListings.Change> changes =
+    Map<ListCursor, WorkListChanges.Change> changes =
         view.recent().listings().in(range, view.sequence());
-    List<Listing> listed = new ArrayList<>();
-    for (RecentListings.Change change : changes.values()) {
+    List<WorkListEntry> listed = new ArrayList<>();
+    for (WorkListChanges.Change change : changes.values()) {
       if (change.isListed()) {
         listed.add(change.listing());
       }
     }
     // Some in the table may have left the list, so as many more are read.
     long enough = (long) limit + changes.size() - listed.size();
-    for (Listing written : tables().listed(range, enough)) {
+    for (WorkListEntry written : tables().listed(range, enough)) {
       if (!changes.containsKey(written.place())) {
         listed.add(written);
       }
     }
-    listed.sort(Comparator.comparing(Listing::place, range.order()));
+    listed.sort(Comparator.comparing(WorkListEntry::place, range.order()));
     return listed.subList(0, Math.min(limit, listed.size()));
   }
 
@@ -247,7 +247,7 @@ public final class CommittedState {
     return isCaching;
   }
 
-  Dependencies dependencies() {
+  CacheDependencies dependencies() {
     return view.recent().dependencies();
   }
 

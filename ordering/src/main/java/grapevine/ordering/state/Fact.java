@@ -3,7 +3,7 @@ package grapevine.ordering.state;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -30,7 +30,7 @@ public record Fact(String op, String key, JsonNode value) {
   private static final byte[] BEFORE_VALUE = ",\"value\":".getBytes(StandardCharsets.UTF_8);
 
   public static CallId callId(String key) {
-    return Subjects.ofFact(key);
+    return IndexKeys.ofFact(key);
   }
 
   /**

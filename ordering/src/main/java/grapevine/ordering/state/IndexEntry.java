@@ -3,7 +3,7 @@ package grapevine.ordering.state;
 import com.fasterxml.jackson.core.JsonParser;
 import grapevine.common.Json;
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.protocol.LogRecord;
@@ -63,10 +63,10 @@ public record IndexEntry(OperationKind kind, Long subject, Long audience, long a
     Long subject = AccountFacts.accountOf(key).isPresent() ? ACCOUNTS : null;
     boolean isClaim = courier != null && OrderFacts.orderOfClaim(key).isPresent();
     if (isClaim) {
-      return new IndexEntry(OperationKind.FACT, subject, Subjects.ofCourier(courier), forced);
+      return new IndexEntry(OperationKind.FACT, subject, IndexKeys.ofCourier(courier), forced);
     }
     return new IndexEntry(
-        OperationKind.FACT, subject, audience == null ? null : Subjects.of(audience), forced);
+        OperationKind.FACT, subject, audience == null ? null : IndexKeys.of(audience), forced);
   }
 
   /** Whether the record is a fact that a peer has sent. Causal updates contain no facts. */

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * The state of the orders that have changed lately: all open ones that fit, and the last that have
- * finished. Only {@link OpenWork} writes here, and it replaces or removes an order with each row
+ * finished. Only {@link WorkListUpdater} writes here, and it replaces or removes an order with each row
  * that changes it. Any thread reads.
  */
 final class LiveOrders {

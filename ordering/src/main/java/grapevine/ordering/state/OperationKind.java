@@ -1,6 +1,6 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import java.util.Locale;
 
 /**
@@ -42,7 +42,7 @@ public final class OperationKind {
 
   /** The key of this kind's register for one thing, such as the hours of a restaurant. */
   public long register(String name) {
-    return Subjects.of(label + "/" + name);
+    return IndexKeys.of(label + "/" + name);
   }
 
   @Override

@@ -2,7 +2,7 @@ package grapevine.ordering.state;
 
 import grapevine.common.Json;
 import grapevine.common.Sha256;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.Operation;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -61,9 +61,9 @@ public record OperationRow(
     }
   }
 
-  /** Whether {@link Blanks} has made this row of an operation. */
+  /** Whether {@link Redaction} has made this row of an operation. */
   public boolean isErased() {
-    return requestHash == Erased.REQUEST_HASH;
+    return requestHash == ErasedValues.REQUEST_HASH;
   }
 
   /** Whether this only says that its call id has no row any more. */

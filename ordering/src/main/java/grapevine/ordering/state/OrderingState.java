@@ -38,7 +38,7 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   private final RowsOnDisk disk;
   private final Consumer<OperationRow> listener;
-  private final OpenWork openWork;
+  private final WorkListUpdater openWork;
   private RecentRows recent = new RecentRows();
   private final List<LogRecord> executedSinceCommit = new ArrayList<>();
   private long sequence;
@@ -54,7 +54,7 @@ public final class OrderingState implements Value, ExecutedOperations {
       RowsOnDisk disk, long sequence, long digest, Consumer<OperationRow> listener) {
     this.disk = disk;
     this.listener = listener;
-    this.openWork = new OpenWork(disk);
+    this.openWork = new WorkListUpdater(disk);
     this.sequence = sequence;
     this.digest = digest;
     this.level =
@@ -116,7 +116,7 @@ public final class OrderingState implements Value, ExecutedOperations {
       return before.get();
     }
     FactChanges facts = new FactChanges(this::fact);
-    ForcedRules.Ruling ruling =
+    ForcedRules.Outcome ruling =
         ForcedRules.decide(record.callId(), record.update().operation(), facts);
     DecisionFact decision =
         new DecisionFact(
@@ -129,7 +129,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     } else {
       facts.keep(ForcedFacts.decisionKey(record.callId()), decision);
     }
-    // The order comes before its reservation, which OpenWork would otherwise take for an orphan.
+    // The order comes before its reservation, which WorkListUpdater would otherwise take for an orphan.
     if (ruling.getsRow()) {
       putDecided(ruling.rowOf(record));
     }
@@ -185,7 +185,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     }
   }
 
-  /** R28: puts in place of these rows what {@link Blanks} leaves of them. */
+  /** R28: puts in place of these rows what {@link Redaction} leaves of them. */
   private void erase(List<CallId> callIds, LogRecord by) {
     Map<Boolean, List<OperationRow>> byIsFact =
         callIds.stream()
@@ -193,7 +193,7 @@ public final class OrderingState implements Value, ExecutedOperations {
             .collect(
                 Collectors.partitioningBy(row -> row.indexEntry().kind() == OperationKind.FACT));
     for (OperationRow row : byIsFact.get(false)) {
-      OperationRow left = Blanks.of(sequence + 1, row);
+      OperationRow left = Redaction.of(sequence + 1, row);
       digest -= row.hash();
       // An order and its events stay in the lists that are watched. Other rows leave theirs.
       if (left.indexEntry().kind() != row.indexEntry().kind()) {
@@ -208,7 +208,7 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   private void eraseFact(OperationRow row, LogRecord by) {
     String key = Fact.keyIn(row);
-    Optional<byte[]> left = Blanks.ofFact(key, Fact.valueIn(row, key));
+    Optional<byte[]> left = Redaction.ofFact(key, Fact.valueIn(row, key));
     if (left.isPresent()) {
       putFact(key, left.get(), by);
     } else {
@@ -237,7 +237,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     return sequence;
   }
 
-  public OpenWork openWork() {
+  public WorkListUpdater openWork() {
     return openWork;
   }
 

@@ -24,7 +24,7 @@ public final class ReadCache<K, V> {
 
   private static final int READ_BYTES = 130;
 
-  private final Cache<K, Dependencies.Entry<V>> entries;
+  private final Cache<K, CacheDependencies.Entry<V>> entries;
   private final Predicate<V> isKept;
   private final ObjLongConsumer<K> onChange;
 
@@ -34,12 +34,12 @@ public final class ReadCache<K, V> {
   }
 
   private ReadCache(
-      Caffeine<? super K, ? super Dependencies.Entry<V>> builder,
+      Caffeine<? super K, ? super CacheDependencies.Entry<V>> builder,
       Predicate<V> isKept,
       ObjLongConsumer<K> onChange) {
     this.entries =
         builder
-            .<K, Dependencies.Entry<V>>removalListener((key, old, why) -> old.invalidate())
+            .<K, CacheDependencies.Entry<V>>removalListener((key, old, why) -> old.invalidate())
             .build();
     this.isKept = isKept;
     this.onChange = onChange;
@@ -53,7 +53,7 @@ public final class ReadCache<K, V> {
     return new ReadCache<>(
         Caches.builder()
             .maximumWeight(bytesMax)
-            .<K, Dependencies.Entry<V>>weigher((key, entry) -> weigh(entry, bytes)),
+            .<K, CacheDependencies.Entry<V>>weigher((key, entry) -> weigh(entry, bytes)),
         isKept,
         (key, sequence) -> {});
   }
@@ -80,7 +80,7 @@ public final class ReadCache<K, V> {
 
   /** Empty if the value has to be read. */
   public Optional<V> find(K key, CommittedState state) {
-    Dependencies.Entry<V> entry = state.isCaching() ? entries.getIfPresent(key) : null;
+    CacheDependencies.Entry<V> entry = state.isCaching() ? entries.getIfPresent(key) : null;
     V value = entry == null || entry.sequence > state.sequence() ? null : entry.value.get();
     if (value != null) {
       state.record(entry.reads);
@@ -90,11 +90,11 @@ public final class ReadCache<K, V> {
 
   /** Reads the value, even if it is cached, and caches it. */
   public V read(K key, CommittedState state, Reading<V> reading) throws CommittedState.Outdated {
-    Set<Dependencies.Read> reads = new HashSet<>();
+    Set<CacheDependencies.Read> reads = new HashSet<>();
     V value = state.recording(reads, reading);
     if (state.isCaching() && isKept.test(value)) {
       LongConsumer changed = sequence -> onChange.accept(key, sequence);
-      Dependencies.Entry<V> entry =
+      CacheDependencies.Entry<V> entry =
           state.dependencies().add(value, state.sequence(), reads, changed);
       // A reader with an old view must not displace the value of a newer one.
       if (entry.value.get() != null) {
@@ -106,7 +106,7 @@ public final class ReadCache<K, V> {
 
   /** Replaces each value by an equivalent one. */
   public void replaceAll(UnaryOperator<V> equivalent) {
-    for (Dependencies.Entry<V> entry : entries.asMap().values()) {
+    for (CacheDependencies.Entry<V> entry : entries.asMap().values()) {
       entry.value.updateAndGet(value -> value == null ? null : equivalent.apply(value));
     }
   }
@@ -116,7 +116,7 @@ public final class ReadCache<K, V> {
     return entries.policy().eviction().map(size -> size.weightedSize().orElse(0)).orElse(0L);
   }
 
-  private static <V> int weigh(Dependencies.Entry<V> entry, ToIntFunction<V> bytes) {
+  private static <V> int weigh(CacheDependencies.Entry<V> entry, ToIntFunction<V> bytes) {
     V value = entry.value.get();
     return ENTRY_BYTES
         + READ_BYTES * entry.reads.size()

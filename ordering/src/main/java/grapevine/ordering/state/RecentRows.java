@@ -37,31 +37,31 @@ public final class RecentRows {
   private record Indexed(OperationRow row, Indexed next) {}
 
   /** What stays in memory when the tables are written. */
-  private record Lasting(
-      LastFacts facts,
+  private record Caches(
+      FactCache facts,
       LiveOrders orders,
-      Dependencies dependencies,
+      CacheDependencies dependencies,
       ReadCache<String, Object> values) {}
 
   private static final int VALUE_BYTES_MAX = 16 << 20;
 
   private final ConcurrentHashMap<CallId, Version> byCall;
   private final Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed;
-  private final RecentListings listings;
-  private final Lasting lasting;
+  private final WorkListChanges listings;
+  private final Caches lasting;
 
   /** The rows before these, while they are being written to the tables; otherwise null. */
   private final RecentRows older;
 
   public RecentRows() {
-    this(new ConcurrentHashMap<>(), newIndexes(), new RecentListings(), newLasting(), null);
+    this(new ConcurrentHashMap<>(), newIndexes(), new WorkListChanges(), newLasting(), null);
   }
 
   private RecentRows(
       ConcurrentHashMap<CallId, Version> byCall,
       Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed,
-      RecentListings listings,
-      Lasting lasting,
+      WorkListChanges listings,
+      Caches lasting,
       RecentRows older) {
     this.byCall = byCall;
     this.indexed = indexed;
@@ -80,11 +80,11 @@ public final class RecentRows {
     return new RecentRows(byCall, indexed, listings.withoutOlder(), lasting, null);
   }
 
-  private static Lasting newLasting() {
-    return new Lasting(
-        new LastFacts(),
+  private static Caches newLasting() {
+    return new Caches(
+        new FactCache(),
         new LiveOrders(),
-        new Dependencies(),
+        new CacheDependencies(),
         // Most values are small, but a postcode can have 50 addresses.
         ReadCache.of(VALUE_BYTES_MAX, value -> value.toString().length()));
   }
@@ -187,7 +187,7 @@ public final class RecentRows {
     dependencies().invalidateAll();
   }
 
-  LastFacts facts() {
+  FactCache facts() {
     return lasting.facts;
   }
 
@@ -195,7 +195,7 @@ public final class RecentRows {
     return lasting.orders;
   }
 
-  Dependencies dependencies() {
+  CacheDependencies dependencies() {
     return lasting.dependencies;
   }
 
@@ -204,7 +204,7 @@ public final class RecentRows {
   }
 
   /** What these rows have changed in the lists of open work. */
-  public RecentListings listings() {
+  public WorkListChanges listings() {
     return listings;
   }
 }

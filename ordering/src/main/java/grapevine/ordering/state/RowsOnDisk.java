@@ -30,7 +30,7 @@ public interface RowsOnDisk {
     return true;
   }
 
-  /** As {@link OpenWork#hasOrphans}, for these rows. */
+  /** As {@link WorkListUpdater#hasOrphans}, for these rows. */
   default boolean hasOrphans() {
     return false;
   }

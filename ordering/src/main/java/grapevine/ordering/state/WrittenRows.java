@@ -25,7 +25,7 @@ public interface WrittenRows {
   boolean isAny(RowIndex index, long key);
 
   /** The first orders in this part of a list of open work. */
-  List<Listing> listed(ListRange range, long limit);
+  List<WorkListEntry> listed(ListRange range, long limit);
 
   /** The rows of these kinds, in the sequence in which they were executed. */
   List<OperationRow> between(long after, long upTo, List<OperationKind> kinds);
@@ -66,7 +66,7 @@ public interface WrittenRows {
     }
 
     @Override
-    public List<Listing> listed(ListRange range, long limit) {
+    public List<WorkListEntry> listed(ListRange range, long limit) {
       return List.of();
     }
 

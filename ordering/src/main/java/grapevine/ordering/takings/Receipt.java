@@ -69,7 +69,7 @@ public record Receipt(
       long linePence,
       Integer vatPercent) {}
 
-  public record Paid(Way way, long pence) {}
+  public record Paid(ReportedPaymentMethod way, long pence) {}
 
   /**
    * @param vat as the order has kept it; {@link Vat#NONE} if it has none
@@ -146,9 +146,9 @@ public record Receipt(
 
   private static List<Paid> paid(Order order) {
     List<Paid> paid = new ArrayList<>();
-    Way.paidFor(order).forEach((way, pence) -> paid.add(new Paid(way, pence)));
+    ReportedPaymentMethod.paidFor(order).forEach((way, pence) -> paid.add(new Paid(way, pence)));
     if (order.unpaidPence() > 0) {
-      paid.add(new Paid(Way.UNPAID, order.unpaidPence()));
+      paid.add(new Paid(ReportedPaymentMethod.UNPAID, order.unpaidPence()));
     }
     return paid;
   }
@@ -203,7 +203,7 @@ public record Receipt(
       notes.add("No rate is stated for service fees and tips.");
     }
     // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
-    MoneyTaken money = MoneyTaken.of(order);
+    CashReport money = CashReport.of(order);
     long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
     if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
       notes.add("The VAT is that of the total before refunds. This is not a credit note.");

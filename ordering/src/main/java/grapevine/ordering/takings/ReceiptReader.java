@@ -1,14 +1,14 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.Voucher;
@@ -16,12 +16,12 @@ import java.util.Optional;
 
 /** Reads what a receipt is made of, from one committed state. */
 public record ReceiptReader(
-    CommittedState committed, OrderAnswers orders, KitchenReader kitchens, Catalogue catalogue) {
+    CommittedState committed, OrderQueryHandler orders, RestaurantReader kitchens, Catalogue catalogue) {
 
   public Answer answer(GetReceipt get) throws CommittedState.Outdated {
-    Optional<OrderAnswers.Part> part = orders.part(get.orderId(), get.viewer());
+    Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());
     if (part.isEmpty()) {
-      return OrderAnswers.unknown();
+      return OrderQueryHandler.unknown();
     }
     if (part.get().view() == OrderView.COURIER) {
       return new Answer.Invalid(
@@ -34,7 +34,7 @@ public record ReceiptReader(
   public Receipt of(Order order) throws CommittedState.Outdated {
     PlaceOrder placed =
         committed
-            .operation(CanonicalHash.callIdOf(order.id()).orElseThrow())
+            .operation(DerivedIds.callIdOf(order.id()).orElseThrow())
             .flatMap(row -> row.as(PlaceOrder.class))
             .orElseThrow();
     Vat vat = Optional.ofNullable(placed.billing()).map(Billing::vat).orElse(Vat.NONE);

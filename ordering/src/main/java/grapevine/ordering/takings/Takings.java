@@ -3,7 +3,7 @@ package grapevine.ordering.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
@@ -34,15 +34,15 @@ public record Takings(
     long discountPence,
     int open,
     int lost,
-    List<OfService> services,
+    List<FulfilmentTotal> services,
     List<Dish> dishes,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        MoneyTaken money) {
+        CashReport money) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
   public static final Takings NONE =
-      new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of(), MoneyTaken.NONE);
+      new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of(), CashReport.NONE);
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);
@@ -52,7 +52,7 @@ public record Takings(
     dishes = List.copyOf(dishes);
   }
 
-  public record OfService(Service service, int orders, long totalPence) {}
+  public record FulfilmentTotal(FulfilmentType service, int orders, long totalPence) {}
 
   /**
    * @param itemId null, and then not written, below feature level 6
@@ -106,7 +106,7 @@ public record Takings(
     return with(dishes.subList(0, Math.min(count, dishes.size())), money);
   }
 
-  Takings with(List<Dish> newDishes, MoneyTaken newMoney) {
+  Takings with(List<Dish> newDishes, CashReport newMoney) {
     return new Takings(
         orders,
         totalPence,
@@ -126,9 +126,9 @@ public record Takings(
    * thread.
    */
   public static final class Sum {
-    private final Map<Service, long[]> services = new EnumMap<>(Service.class);
+    private final Map<FulfilmentType, long[]> services = new EnumMap<>(FulfilmentType.class);
     private final Map<String, Dish> dishes = new TreeMap<>();
-    private final MoneyTaken.Sum money = new MoneyTaken.Sum();
+    private final CashReport.Sum money = new CashReport.Sum();
     private boolean isMoneyKnown = true;
     private long tipPence;
     private long deliveryFeePence;
@@ -155,7 +155,7 @@ public record Takings(
 
     public Sum add(Takings other) {
       isMoneyKnown &= other.money != null;
-      money.add(other.money == null ? MoneyTaken.NONE : other.money);
+      money.add(other.money == null ? CashReport.NONE : other.money);
       open += other.open;
       lost += other.lost;
       tipPence += other.tipPence;
@@ -176,21 +176,21 @@ public record Takings(
       dishes.merge(sold.key(), sold, Dish::plus);
     }
 
-    private void count(Service service, long number, long pence) {
+    private void count(FulfilmentType service, long number, long pence) {
       long[] sum = services.computeIfAbsent(service, unused -> new long[2]);
       sum[0] += number;
       sum[1] += pence;
     }
 
     public Takings takings() {
-      List<OfService> byService = new ArrayList<>();
+      List<FulfilmentTotal> byService = new ArrayList<>();
       services.forEach(
-          (service, sum) -> byService.add(new OfService(service, (int) sum[0], sum[1])));
+          (service, sum) -> byService.add(new FulfilmentTotal(service, (int) sum[0], sum[1])));
       List<Dish> sold = new ArrayList<>(dishes.values());
       sold.sort(MOST_SOLD);
       return new Takings(
-          byService.stream().mapToInt(OfService::orders).sum(),
-          byService.stream().mapToLong(OfService::totalPence).sum(),
+          byService.stream().mapToInt(FulfilmentTotal::orders).sum(),
+          byService.stream().mapToLong(FulfilmentTotal::totalPence).sum(),
           tipPence,
           deliveryFeePence,
           serviceFeePence,

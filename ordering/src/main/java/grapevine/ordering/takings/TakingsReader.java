@@ -1,7 +1,7 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.orders.OrderReader;
@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Adds up a restaurant's orders. It reads only the rows of the days that are asked for. */
 public record TakingsReader(
-    CommittedState committed, OrderReader orders, FactReader facts, TakingsMemory memory) {
+    CommittedState committed, OrderReader orders, FactReader facts, TakingsCache memory) {
   private static final int ROWS_AT_ONCE = 500;
 
   /** The first page is short, because many days have few orders or none. */
@@ -35,8 +35,8 @@ public record TakingsReader(
 
   /** Names are not remembered, because an account can be deleted. */
   private Takings withNames(Takings takings) throws CommittedState.Outdated {
-    List<MoneyTaken.Driver> named = new ArrayList<>();
-    for (MoneyTaken.Driver driver : takings.money().drivers()) {
+    List<CashReport.Driver> named = new ArrayList<>();
+    for (CashReport.Driver driver : takings.money().drivers()) {
       Optional<Account> account =
           driver.id() == null ? Optional.empty() : facts.account(driver.id());
       named.add(driver.called(account.map(Account::name).orElse(null)));
@@ -51,7 +51,7 @@ public record TakingsReader(
 
   /** Reads a day before anybody asks for it. Returns false if there is none to read. */
   public boolean readAhead() throws CommittedState.Outdated {
-    Optional<TakingsAhead.Unread> next = memory.isFull() ? Optional.empty() : memory.ahead().next();
+    Optional<TakingsPrefetch.PendingDays> next = memory.isFull() ? Optional.empty() : memory.ahead().next();
     if (next.isPresent()) {
       ofDay(next.get().restaurantId(), next.get().day(), next.get().nowMillis());
     }
@@ -89,6 +89,6 @@ public record TakingsReader(
   private List<OperationRow> rows(String restaurantId, ListCursor after, int limit)
       throws CommittedState.Outdated {
     return committed.newest(
-        RowIndex.AUDIENCE, Subjects.ofRestaurant(restaurantId), OperationKind.ORDER, after, limit);
+        RowIndex.AUDIENCE, IndexKeys.ofRestaurant(restaurantId), OperationKind.ORDER, after, limit);
   }
 }

@@ -34,7 +34,7 @@ record ClockTime(int minute, Style style) {
   }
 
   /**
-   * @param text in lower case, as {@link TypedText#narrow} writes it
+   * @param text in lower case, as {@link TextCleaner#narrow} writes it
    */
   static Optional<ClockTime> parse(String text) {
     String word = TWELVE.matcher(text).replaceFirst("");

@@ -15,7 +15,7 @@ public final class FoldedText {
     if (isPlain(plain)) {
       return plain;
     }
-    String apart = Normalizer.normalize(TypedText.narrow(text), Normalizer.Form.NFD);
+    String apart = Normalizer.normalize(TextCleaner.narrow(text), Normalizer.Form.NFD);
     // Upper case first: some letters have two lower-case forms, or an upper-case form of two.
     String lower =
         ACCENTS.matcher(apart).replaceAll("").toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);

@@ -46,14 +46,14 @@ public final class IndexedWords {
   }
 
   /** What one search looks for, in as many texts as it likes. Used by one thread. */
-  public static final class Sought {
+  public static final class Search {
     private final SearchWords words;
     private final long everything;
     private Lexicon lexicon;
     private long[] findings = {};
     private boolean isAnywhere;
 
-    public Sought(SearchWords words) {
+    public Search(SearchWords words) {
       this.words = words.first(Long.SIZE);
       this.everything = -1L >>> (Long.SIZE - Math.max(1, this.words.words().size()));
     }

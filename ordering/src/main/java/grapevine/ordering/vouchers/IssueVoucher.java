@@ -31,7 +31,7 @@ public record IssueVoucher(
     code = VoucherCode.require(code);
     Bounds.number("discountPence", discountPence, 1, Bounds.PENCE);
     Bounds.number("limit", limit, 1, Bounds.VOUCHER_USES);
-    VoucherUse.requireUses("each", each);
+    VoucherUsageLimit.requireUses("each", each);
     Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
   }
 

@@ -5,4 +5,4 @@ package grapevine.ordering.vouchers;
  *
  * @param builtIn how often it may be used; null for an issued voucher, whose terms are in a fact
  */
-public record ReservedVoucher(String code, String customerId, VoucherUse builtIn) {}
+public record ReservedVoucher(String code, String customerId, VoucherUsageLimit builtIn) {}

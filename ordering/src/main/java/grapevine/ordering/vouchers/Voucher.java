@@ -47,11 +47,11 @@ public record Voucher(
   }
 
   /** Empty if there is no limit. */
-  public Optional<VoucherUse> use() {
+  public Optional<VoucherUsageLimit> use() {
     boolean isLimited = oncePerCustomer || totalUses < Long.MAX_VALUE;
     return isLimited
         ? Optional.of(
-            new VoucherUse(
+            new VoucherUsageLimit(
                 totalUses < Long.MAX_VALUE ? Math.toIntExact(totalUses) : null,
                 oncePerCustomer ? 1 : null))
         : Optional.empty();

@@ -6,7 +6,7 @@ import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.text.TypedVoucher;
+import grapevine.ordering.text.VoucherCodeParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +74,7 @@ public record VoucherReader(CommittedState committed, FactReader facts, Catalogu
       return Optional.of(kept.get().code());
     }
     // Built-in vouchers, and those issued before feature level 6, have no such fact.
-    for (String alike : TypedVoucher.alike(code.get())) {
+    for (String alike : VoucherCodeParser.alike(code.get())) {
       if (isVoucher(alike)) {
         return Optional.of(alike);
       }
@@ -87,8 +87,8 @@ public record VoucherReader(CommittedState committed, FactReader facts, Catalogu
   }
 
   /** The limits of a built-in voucher. They apply only from a certain feature level on (R26). */
-  public Optional<VoucherUse> use(String typed) throws CommittedState.Outdated {
-    Optional<VoucherUse> use = catalogue.voucherUse(typed);
+  public Optional<VoucherUsageLimit> use(String typed) throws CommittedState.Outdated {
+    Optional<VoucherUsageLimit> use = catalogue.voucherUse(typed);
     return use.isPresent() && committed.level() >= FeatureLevel.ABOVE_FIRST
         ? use
         : Optional.empty();

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record VoucherRules(ForcedState state) {
   /** Empty unless the order has a voucher whose uses are counted. */
-  public Optional<ReservedVoucher> voucherOf(String typed, String customerId, VoucherUse builtIn) {
+  public Optional<ReservedVoucher> voucherOf(String typed, String customerId, VoucherUsageLimit builtIn) {
     return VoucherCode.parse(typed)
         .filter(code -> issued(code).isPresent() || builtIn != null)
         .map(code -> new ReservedVoucher(code, customerId, builtIn));
@@ -58,7 +58,7 @@ public record VoucherRules(ForcedState state) {
     }
     String key = VoucherFacts.voucherKey(voucher.code());
     issued(voucher.code()).ifPresent(issued -> state.keep(key, issued.plus(times)));
-    VoucherUse use = use(voucher);
+    VoucherUsageLimit use = use(voucher);
     if (use.inAll() != null) {
       count(inAllKey(voucher), times);
     }
@@ -68,9 +68,9 @@ public record VoucherRules(ForcedState state) {
   }
 
   /** The limits that have counts of their own. An issued voucher holds its count for all. */
-  private VoucherUse use(ReservedVoucher voucher) {
+  private VoucherUsageLimit use(ReservedVoucher voucher) {
     return issued(voucher.code())
-        .map(issued -> new VoucherUse(null, issued.each()))
+        .map(issued -> new VoucherUsageLimit(null, issued.each()))
         .orElse(voucher.builtIn());
   }
 

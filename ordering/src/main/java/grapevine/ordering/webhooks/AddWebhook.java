@@ -43,7 +43,7 @@ public record AddWebhook(
     WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
     List<String> ids = new ArrayList<>(facts.ids(restaurantId));
     if (ids.size() >= Webhook.COUNT_MAX) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     // If the restaurant has changed hands since the front end has checked, the webhook stays still.
     String owner = by != null || restaurantId == null ? by : facts.owner(restaurantId);

@@ -22,7 +22,7 @@ public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
     if (action == null
         || !action.task().receiver().equals(webhookId)
         || !WebhookFacts.in(state).isOn(webhookId)) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     if (action.state() == Action.State.TAKEN) {
       Action.want(action.task(), atMillis, state);
@@ -45,7 +45,7 @@ public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
   }
 
   private Optional<Action> delivered(ForcedState state) {
-    return state.find(Delivered.key(deliveryId), Delivered.class).stream()
+    return state.find(CompletedDeliveries.key(deliveryId), CompletedDeliveries.class).stream()
         .flatMap(found -> found.actions().stream())
         .filter(action -> action.task().id().equals(deliveryId))
         .findFirst();

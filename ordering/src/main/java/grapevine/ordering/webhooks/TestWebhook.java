@@ -22,7 +22,7 @@ public record TestWebhook(String id, Hash128 call, long atMillis) implements For
   @Override
   public ForcedResult decide(ForcedState state) {
     if (!WebhookFacts.in(state).isOn(id)) {
-      return ForcedResult.OVERTAKEN;
+      return ForcedResult.SUPERSEDED;
     }
     Action.want(task(), atMillis, state);
     return ForcedResult.DONE;

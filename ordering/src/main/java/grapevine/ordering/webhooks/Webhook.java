@@ -2,10 +2,10 @@ package grapevine.ordering.webhooks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.ListedFact;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListFact;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.util.List;
 
@@ -29,9 +29,9 @@ public record Webhook(
     String clusterId,
     State state,
     long createdAtMillis)
-    implements ListedFact {
+    implements WorkListFact {
   /** The key of those that are switched on. */
-  static final long SWITCHED_ON = Subjects.of("webhooks-on");
+  static final long SWITCHED_ON = IndexKeys.of("webhooks-on");
 
   /** Of one restaurant, and likewise of those for all restaurants. */
   public static final int COUNT_MAX = 10;
@@ -67,9 +67,9 @@ public record Webhook(
   }
 
   @Override
-  public List<Listing> listings(CallId row) {
+  public List<WorkListEntry> listings(CallId row) {
     return state == State.ON
-        ? List.of(new Listing(SWITCHED_ON, new ListCursor(createdAtMillis, row), 0, null))
+        ? List.of(new WorkListEntry(SWITCHED_ON, new ListCursor(createdAtMillis, row), 0, null))
         : List.of();
   }
 

@@ -2,7 +2,7 @@ package grapevine.ordering.webhooks;
 
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.outbox.Task;
 
 /**
@@ -19,7 +19,7 @@ public record WebhookEvent(long mark, EventType type, long atMillis) {
    * @param source what it follows from, such as a call id
    */
   public static WebhookEvent of(EventType type, String source, long atMillis) {
-    return new WebhookEvent(Subjects.of(type.text() + "/" + source), type, atMillis);
+    return new WebhookEvent(IndexKeys.of(type.text() + "/" + source), type, atMillis);
   }
 
   /** The event whose delivery this task is. It has no mark any more. */
@@ -31,7 +31,7 @@ public record WebhookEvent(long mark, EventType type, long atMillis) {
   /**
    * Its delivery to one webhook. The task's id is what the receiver gets as {@code webhook-id}.
    * From feature level 7 on, the ids of one order and webhook begin alike, so that an id leads to
-   * its {@link Delivered}. An event keeps its id, because it is announced at only one level.
+   * its {@link CompletedDeliveries}. An event keeps its id, because it is announced at only one level.
    *
    * @param orderId empty for a test
    */

@@ -117,15 +117,15 @@ public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
     return facts.find(registeredKey(restaurantId), Registered.class).orElse(Registered.NONE).ids();
   }
 
-  /** As in {@link SetAddressExceptions}. */
+  /** As in {@link SetAddressAllowlist}. */
   public List<String> exceptions() throws E {
     return facts
-        .find(EXCEPTIONS_KEY, Exceptions.class)
-        .map(Exceptions::addresses)
+        .find(EXCEPTIONS_KEY, AddressAllowlist.class)
+        .map(AddressAllowlist::addresses)
         .orElse(List.of());
   }
 
-  record Exceptions(List<String> addresses) {}
+  record AddressAllowlist(List<String> addresses) {}
 
   /** Null if nobody owns it, or the owner's account is deleted. */
   String owner(String restaurantId) throws E {

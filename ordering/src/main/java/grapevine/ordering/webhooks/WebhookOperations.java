@@ -9,11 +9,11 @@ public final class WebhookOperations {
   public static final List<OperationType> TYPES =
       List.of(
           new OperationType("add-webhook", AddWebhook.class).since(FeatureLevel.SIXTH),
-          new OperationType("switch-webhook", SwitchWebhook.class).since(FeatureLevel.SIXTH),
+          new OperationType("switch-webhook", SetWebhookState.class).since(FeatureLevel.SIXTH),
           new OperationType("test-webhook", TestWebhook.class).since(FeatureLevel.SIXTH),
           new OperationType("resend-delivery", ResendDelivery.class).since(FeatureLevel.SIXTH),
-          new OperationType("announce", Announce.class).since(FeatureLevel.SIXTH),
-          new OperationType("set-address-exceptions", SetAddressExceptions.class)
+          new OperationType("announce", QueueWebhookEvents.class).since(FeatureLevel.SIXTH),
+          new OperationType("set-address-exceptions", SetAddressAllowlist.class)
               .since(FeatureLevel.SIXTH));
 
   private WebhookOperations() {}

@@ -1,5 +1,6 @@
 package grapevine.ordering.webhooks;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -40,10 +41,12 @@ public sealed interface WebhookQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record GetAddressExceptions() implements WebhookQuery<FoundAddressExceptions> {}
+  @JsonTypeName("get-address-exceptions")
+  record GetAddressAllowlist() implements WebhookQuery<FoundAddressAllowlist> {}
 
-  record FoundAddressExceptions(List<String> addresses) implements Answer {
-    public FoundAddressExceptions {
+  @JsonTypeName("address-exceptions")
+  record FoundAddressAllowlist(List<String> addresses) implements Answer {
+    public FoundAddressAllowlist {
       addresses = List.copyOf(addresses);
     }
   }

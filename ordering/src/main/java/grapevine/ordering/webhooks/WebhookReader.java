@@ -1,7 +1,7 @@
 package grapevine.ordering.webhooks;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
@@ -37,12 +37,12 @@ public record WebhookReader(CommittedState committed) {
     if (query instanceof WebhookQuery.ListWebhookDeliveries list) {
       return new WebhookQuery.FoundWebhookDeliveries(deliveries(list.id()));
     }
-    return new WebhookQuery.FoundAddressExceptions(facts.exceptions());
+    return new WebhookQuery.FoundAddressAllowlist(facts.exceptions());
   }
 
   private List<Action> deliveries(String webhookId) throws CommittedState.Outdated {
     Map<String, Action> byId = new LinkedHashMap<>();
-    long audience = Subjects.of(webhookId);
+    long audience = IndexKeys.of(webhookId);
     for (OperationRow row :
         committed.newest(
             RowIndex.AUDIENCE, audience, OperationKind.FACT, ListCursor.START, DELIVERIES_MAX)) {
@@ -64,7 +64,7 @@ public record WebhookReader(CommittedState committed) {
   private static List<Action> deliveriesIn(OperationRow row, String webhookId) {
     List<Action> all =
         isDelivered(row)
-            ? Fact.read(row, Delivered.class).actions()
+            ? Fact.read(row, CompletedDeliveries.class).actions()
             : List.of(Fact.read(row, Action.class));
     // Two webhooks can have the same fingerprint.
     return all.stream()
@@ -74,6 +74,6 @@ public record WebhookReader(CommittedState committed) {
   }
 
   private static boolean isDelivered(OperationRow row) {
-    return Delivered.isKey(Fact.keyIn(row));
+    return CompletedDeliveries.isKey(Fact.keyIn(row));
   }
 }

@@ -3,11 +3,11 @@ package grapevine.ordering.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.catalogue.CatalogueQueries.Shown;
+import grapevine.ordering.catalogue.CatalogueQueries.ListMetadata;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderMode;
-import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantPage;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -159,15 +159,15 @@ class CatalogueQueriesTest {
     Place place =
         queries
             .places()
-            .find(query.postcode(), Optional.empty(), EVENING, ProviderMode.OFFLINE)
+            .find(query.postcode(), Optional.empty(), EVENING, OpenDataMode.OFFLINE)
             .place()
             .orElseThrow();
     Lexicon lexicon = new Lexicon();
-    List<RestaurantCard> cards =
+    List<RestaurantSearchEntry> cards =
         queries.near(place).stream()
-            .map(near -> RestaurantCard.of(near, queries.catalogue(), lexicon))
+            .map(near -> RestaurantSearchEntry.of(near, queries.catalogue(), lexicon))
             .toList();
-    return queries.answer(query, Optional.of(place), cards, ratings, Shown.BUILT_IN);
+    return queries.answer(query, Optional.of(place), cards, ratings, ListMetadata.BUILT_IN);
   }
 
   @Test

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
-import grapevine.ordering.restaurants.Sizes;
+import grapevine.ordering.restaurants.DishSizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ class CatalogueTest {
   @Test
   void owners_may_use_every_word_that_the_catalogue_uses() {
     for (String id : CATALOGUE.restaurantIds()) {
-      for (KitchenDish dish : CATALOGUE.restaurant(id).orElseThrow().kitchen().dishes()) {
+      for (ConfiguredDish dish : CATALOGUE.restaurant(id).orElseThrow().kitchen().dishes()) {
         assertThat(DishDetails.ALLERGENS).containsAll(dish.allergens());
         assertThat(DishDetails.DIETS).containsAll(dish.diet());
       }
@@ -137,13 +137,13 @@ class CatalogueTest {
   @Test
   void no_sample_choice_suits_all_diets_and_sizes_state_nothing() {
     for (String id : CATALOGUE.restaurantIds()) {
-      for (KitchenDish dish : CATALOGUE.restaurant(id).orElseThrow().kitchen().dishes()) {
+      for (ConfiguredDish dish : CATALOGUE.restaurant(id).orElseThrow().kitchen().dishes()) {
         for (Menu.Option option : dish.options()) {
           assertThat(option.choices())
               .as(dish.name())
               .allMatch(
                   choice ->
-                      Sizes.isSizeOf(dish.name(), option)
+                      DishSizes.isSizeOf(dish.name(), option)
                           ? choice.diet() == null && choice.allergens() == null
                           : !choice.diet().containsAll(DishDetails.DIETS));
         }
@@ -160,7 +160,7 @@ class CatalogueTest {
         .isNotEmpty()
         .allMatch(
             dish -> dish.diet().isEmpty() && dish.allergens().isEmpty() && !dish.allergensStated())
-        .flatMap(KitchenDish::options)
+        .flatMap(ConfiguredDish::options)
         .flatMap(Menu.Option::choices)
         .isNotEmpty()
         .allMatch(choice -> choice.diet() == null && choice.allergens() == null);

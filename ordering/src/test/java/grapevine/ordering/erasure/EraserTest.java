@@ -4,13 +4,13 @@ import static grapevine.ordering.erasure.ErasingMembers.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.erasure.Erasure.Stage;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
@@ -85,7 +85,7 @@ class EraserTest {
 
   @Test
   void the_sessions_of_an_account_end_before_its_rows_are_sought() throws Exception {
-    members.force(new AskErasure("e", Scope.ofAccount("a-ann"), members.nowMillis));
+    members.force(new RequestErasure("e", ErasureScope.ofAccount("a-ann"), members.nowMillis));
     members.runUntil(() -> stage() == Stage.GATHERING);
     long closedAtMillis = members.erasure("e").stageAtMillis();
     // Whoever takes the next step has a clock that runs ahead.
@@ -119,10 +119,10 @@ class EraserTest {
     ask();
     members.runUntil(() -> stage() == Stage.ERASING);
     long turn = members.erasure("e").turn();
-    List<Hash128> rows = List.of(CanonicalHash.parseOrderId(order).orElseThrow());
+    List<Hash128> rows = List.of(DerivedIds.parseOrderId(order).orElseThrow());
 
     assertThat(members.force(new EraseRows("e", turn - 1, rows, 1)))
-        .isEqualTo(ForcedResult.OVERTAKEN);
+        .isEqualTo(ForcedResult.SUPERSEDED);
     assertThat(members.held()).contains("Ann");
   }
 
@@ -183,17 +183,17 @@ class EraserTest {
     members.run();
 
     CommittedState state = members.committed();
-    CallId callId = CanonicalHash.callIdOf(order).orElseThrow();
-    List<Listing> scanned =
+    CallId callId = DerivedIds.callIdOf(order).orElseThrow();
+    List<WorkListEntry> scanned =
         OrderProgress.of(callId, state.orderAndEvents(callId)).orElseThrow().listings();
     assertThat(scanned).hasSize(2);
-    for (Listing listing : scanned) {
+    for (WorkListEntry listing : scanned) {
       assertThat(state.listed(ListRange.all(listing.list()), 9)).containsExactly(listing);
     }
   }
 
   private void ask() {
-    members.force(new AskErasure("e", Scope.ofGuest("g-ann"), members.nowMillis));
+    members.force(new RequestErasure("e", ErasureScope.ofGuest("g-ann"), members.nowMillis));
   }
 
   private Stage stage() {

@@ -3,18 +3,18 @@ package grapevine.ordering.erasure;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderCommand;
@@ -75,7 +75,7 @@ final class ErasingMembers {
   private long calls;
 
   ErasingMembers() {
-    force(new RaiseLevel(FeatureLevel.SIXTH));
+    force(new RaiseFeatureLevel(FeatureLevel.SIXTH));
   }
 
   static long millis(String time) {
@@ -98,8 +98,8 @@ final class ErasingMembers {
   }
 
   private static PlaceOrder order(String key, String customer, long atMillis) {
-    Hash128 hash = CanonicalHash.callId(customer, key);
-    String id = CanonicalHash.orderId(hash);
+    Hash128 hash = DerivedIds.callId(customer, key);
+    String id = DerivedIds.orderId(hash);
     List<QuotedLine> lines = List.of(new QuotedLine("pie", "Pie", 2, 60, 120, List.of()));
     DeliverTo to = new DeliverTo(key, "1 High Street", null, "07700900123");
     return new PlaceOrder(
@@ -109,7 +109,7 @@ final class ErasingMembers {
         atMillis,
         "gone",
         "R",
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         null,
         lines,
         120,
@@ -147,7 +147,7 @@ final class ErasingMembers {
     make(
         new PostMessage(
             ThreadKind.ORDER,
-            Threads.ofOrder(order),
+            ThreadNames.ofOrder(order),
             null,
             order,
             by,
@@ -247,7 +247,7 @@ final class ErasingMembers {
   /** The one that has changed last comes first. */
   List<Erasure> erasures() {
     return state.recent().all().stream()
-        .filter(row -> RowIndex.AUDIENCE.has(Subjects.of(Erasure.ALL), row))
+        .filter(row -> RowIndex.AUDIENCE.has(IndexKeys.of(Erasure.ALL), row))
         .sorted(CommittedState.NEWEST_FIRST)
         .map(row -> Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class))
         .toList();
@@ -259,7 +259,7 @@ final class ErasingMembers {
 
   List<MemberId> missing(String id) throws CommittedState.Outdated {
     CommittedState now = committed();
-    return ErasureTurns.in(now::fact).missing(erasure(id), now.members());
+    return ErasureProgress.in(now::fact).missing(erasure(id), now.members());
   }
 
   /** The bodies of all rows. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Whoever adds an operation or a fact has to say here whether it can hold a person's data, or a
  * hash of it. The hash of its request counts too, and so do the names in its path. If it can,
- * {@link PersonRows} must find it, and the front end's {@code MarkedPeople} must make one.
+ * {@link PersonalRowFinder} must find it, and the front end's {@code MarkedPeople} must make one.
  */
 class PersonalKindsTest {
   /** They have rows, which an erasure blanks. */

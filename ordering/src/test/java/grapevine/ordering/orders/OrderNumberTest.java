@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -13,14 +13,14 @@ class OrderNumberTest {
   private static final int ORDERS = 2_000;
 
   private static String id(int order) {
-    return CanonicalHash.orderId(CanonicalHash.callId("ann", "key " + order));
+    return DerivedIds.orderId(DerivedIds.callId("ann", "key " + order));
   }
 
   @Test
   void an_order_has_the_same_number_for_ever() {
-    assertThat(OrderNumber.of(CanonicalHash.orderId(new Hash128(0, 5)))).isEqualTo("DD 000");
-    assertThat(OrderNumber.of(CanonicalHash.orderId(new Hash128(63_999, 5)))).isEqualTo("XX 999");
-    assertThat(OrderNumber.of(CanonicalHash.orderId(new Hash128(-1, 5)))).isEqualTo("RX 615");
+    assertThat(OrderNumber.of(DerivedIds.orderId(new Hash128(0, 5)))).isEqualTo("DD 000");
+    assertThat(OrderNumber.of(DerivedIds.orderId(new Hash128(63_999, 5)))).isEqualTo("XX 999");
+    assertThat(OrderNumber.of(DerivedIds.orderId(new Hash128(-1, 5)))).isEqualTo("RX 615");
   }
 
   @Test

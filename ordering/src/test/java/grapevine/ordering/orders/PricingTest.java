@@ -3,13 +3,13 @@ package grapevine.ordering.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.PostcodeChain;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.PostcodeLocator;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
@@ -46,7 +46,7 @@ class PricingTest {
   void choices_add_to_the_price_of_each_portion() {
     BasketLine pizza = line("margherita", 3, "extra-toppings-pepperoni", "size-12-inch");
     Quote quote =
-        quote(new QuoteRequest("dh1-3le-pizza", Service.COLLECTION, null, List.of(pizza), null, 0));
+        quote(new QuoteRequest("dh1-3le-pizza", FulfilmentType.COLLECTION, null, List.of(pizza), null, 0));
     assertThat(quote.lines().get(0).unitPricePence()).isEqualTo(850 + 300 + 150);
     assertThat(quote.totalPence()).isEqualTo(3 * 1300);
     assertThat(quote.lines().get(0).choices()).containsExactly("12 inch", "Pepperoni");
@@ -147,8 +147,8 @@ class PricingTest {
             null,
             true);
     QuoteRequest request =
-        new QuoteRequest("r", Service.COLLECTION, null, List.of(line("gone", 1)), null, 0);
-    assertThat(pricing.quote(soldOut, request, Optional.empty(), Limits.NONE, NIGHT).issues())
+        new QuoteRequest("r", FulfilmentType.COLLECTION, null, List.of(line("gone", 1)), null, 0);
+    assertThat(pricing.quote(soldOut, request, Optional.empty(), BasketLimits.NONE, NIGHT).issues())
         .extracting(QuoteIssue::code)
         .containsExactly(Code.ITEM_OUT_OF_STOCK);
   }
@@ -230,10 +230,10 @@ class PricingTest {
         Postcode.parse(request.postcode())
             .flatMap(
                 postcode ->
-                    new PostcodeChain(Catalogue.load())
-                        .find(postcode, Optional.empty(), atMillis, ProviderMode.OFFLINE)
+                    new PostcodeLocator(Catalogue.load())
+                        .find(postcode, Optional.empty(), atMillis, OpenDataMode.OFFLINE)
                         .place());
-    return pricing.quote(restaurant(request.restaurantId()), request, place, Limits.NONE, atMillis);
+    return pricing.quote(restaurant(request.restaurantId()), request, place, BasketLimits.NONE, atMillis);
   }
 
   private static Restaurant restaurant(String id) {
@@ -246,11 +246,11 @@ class PricingTest {
 
   private static QuoteRequest delivery(
       String postcode, String voucher, long tip, BasketLine... lines) {
-    return new QuoteRequest(INDIAN, Service.DELIVERY, postcode, List.of(lines), voucher, tip);
+    return new QuoteRequest(INDIAN, FulfilmentType.DELIVERY, postcode, List.of(lines), voucher, tip);
   }
 
   private static QuoteRequest collection(BasketLine... lines) {
-    return new QuoteRequest(INDIAN, Service.COLLECTION, null, List.of(lines), null, 0);
+    return new QuoteRequest(INDIAN, FulfilmentType.COLLECTION, null, List.of(lines), null, 0);
   }
 
   private static BasketLine line(String itemId, int quantity, String... choices) {

@@ -1,34 +1,34 @@
 package grapevine.ordering.orders;
 
-import static grapevine.ordering.orders.OrderMove.COURIER_DELIVERS;
-import static grapevine.ordering.orders.OrderMove.CUSTOMER_CANCELS;
-import static grapevine.ordering.orders.OrderMove.KITCHEN_STARTS;
-import static grapevine.ordering.orders.OrderMove.RESTAURANT_CANCELS;
+import static grapevine.ordering.orders.OrderTransition.COURIER_DELIVERS;
+import static grapevine.ordering.orders.OrderTransition.CUSTOMER_CANCELS;
+import static grapevine.ordering.orders.OrderTransition.KITCHEN_STARTS;
+import static grapevine.ordering.orders.OrderTransition.RESTAURANT_CANCELS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Timing;
-import grapevine.ordering.answer.QueryAnswering;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OrderTiming;
+import grapevine.ordering.answer.QueryEngine;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.restaurants.StockFacts;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowsOnDisk;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Invariant 31: what an order took, it gives back once when it comes to nothing. */
 class ReservationTest {
   private static final MemberId ME = new MemberId("rm1", 1);
-  private static final long SEVEN = Quarter.of(1_800_000_000_000L);
+  private static final long SEVEN = QuarterHour.of(1_800_000_000_000L);
   private static final String NOTHING_TAKEN = "2 pies left, 0 uses, 0 places";
   private static final String ALL_TAKEN = "0 pies left, 1 uses, 1 places";
 
@@ -68,7 +68,7 @@ class ReservationTest {
   void limit() {
     force(new SetStock("r", "pie", 2));
     force(new IssueVoucher("LUCKY", 100, 1));
-    force(new SetQuarterLimit("r", 1));
+    force(new SetSlotCapacity("r", 1));
   }
 
   @ParameterizedTest
@@ -80,7 +80,7 @@ class ReservationTest {
         "RESTAURANT_CANCELS",
         "OPERATOR_CANCELS"
       })
-  void an_order_that_ends_before_cooking_gives_everything_back_once(OrderMove end)
+  void an_order_that_ends_before_cooking_gives_everything_back_once(OrderTransition end)
       throws Exception {
     String order = first();
     assertThat(counts()).isEqualTo(ALL_TAKEN);
@@ -107,7 +107,7 @@ class ReservationTest {
   void portions_do_not_come_back_after_the_kitchen_has_counted_again() throws Exception {
     String order = first();
     force(new SetStock("r", "pie", 0));
-    move(order, OrderMove.RESTAURANT_REJECTS);
+    move(order, OrderTransition.RESTAURANT_REJECTS);
     adjustAll();
     assertThat(counts()).isEqualTo("0 pies left, 0 uses, 0 places");
   }
@@ -115,7 +115,7 @@ class ReservationTest {
   @Test
   void portions_that_the_kitchen_took_off_do_not_come_back() throws Exception {
     String order = first();
-    make(new ShortenOrder(order, List.of(new ShortenOrder.Left(0, 1)), null, 2));
+    make(new RemoveOrderItems(order, List.of(new RemoveOrderItems.RemainingQuantity(0, 1)), null, 2));
     move(order, CUSTOMER_CANCELS);
     adjustAll();
     assertThat(counts()).isEqualTo("1 pies left, 0 uses, 0 places");
@@ -171,9 +171,9 @@ class ReservationTest {
 
   @Test
   void an_order_from_before_the_limit_is_counted_once_and_gives_its_place_back() throws Exception {
-    force(new RaiseLevel(FeatureLevel.SIXTH));
+    force(new RaiseFeatureLevel(FeatureLevel.SIXTH));
     PlaceOrder order = order("causal");
-    make(CanonicalHash.callIdOf(order.orderId()).orElseThrow(), order);
+    make(DerivedIds.callIdOf(order.orderId()).orElseThrow(), order);
     reservePlace(order.orderId());
     reservePlace(order.orderId());
     assertThat(counts()).isEqualTo("2 pies left, 0 uses, 1 places");
@@ -192,7 +192,7 @@ class ReservationTest {
             committed().fact(StockFacts.stocktakeKey("r", "pie"), StockFacts.StocktakeFact.class))
         .isEmpty();
 
-    force(new RaiseLevel(FeatureLevel.SIXTH));
+    force(new RaiseFeatureLevel(FeatureLevel.SIXTH));
     reservePlace(order);
     move(order, CUSTOMER_CANCELS);
     adjustAll();
@@ -225,7 +225,7 @@ class ReservationTest {
   }
 
   private String first() {
-    force(new RaiseLevel(FeatureLevel.SIXTH));
+    force(new RaiseFeatureLevel(FeatureLevel.SIXTH));
     return place("first");
   }
 
@@ -239,21 +239,21 @@ class ReservationTest {
 
   private String place(String key) {
     PlaceOrder order = order(key);
-    assertThat(force(CanonicalHash.callIdOf(order.orderId()).orElseThrow(), order))
+    assertThat(force(DerivedIds.callIdOf(order.orderId()).orElseThrow(), order))
         .isEqualTo(new ForcedResult.Done());
     return order.orderId();
   }
 
   private static PlaceOrder order(String key) {
-    Hash128 hash = CanonicalHash.callId("c", key);
+    Hash128 hash = DerivedIds.callId("c", key);
     return new PlaceOrder(
-        CanonicalHash.orderId(hash),
+        DerivedIds.orderId(hash),
         "c",
         hash,
         1,
         "r",
         "R",
-        Service.DELIVERY,
+        FulfilmentType.DELIVERY,
         null,
         List.of(new QuotedLine("pie", "Pie", 2, 60, 120, List.of())),
         120,
@@ -266,7 +266,7 @@ class ReservationTest {
         null,
         null,
         null,
-        new Timing(20, 0, SEVEN),
+        new OrderTiming(20, 0, SEVEN),
         null,
         null,
         null,
@@ -276,10 +276,10 @@ class ReservationTest {
   }
 
   private void reservePlace(String order) {
-    force(new ReservePlaces("r", List.of(new ReservePlaces.Place(order, SEVEN))));
+    force(new ReserveSlots("r", List.of(new ReserveSlots.OrderSlot(order, SEVEN))));
   }
 
-  private void move(String order, OrderMove move) {
+  private void move(String order, OrderTransition move) {
     make(new OrderCommand(order, "c", move.actor(), move.command(), null, 10 + calls));
   }
 
@@ -308,26 +308,26 @@ class ReservationTest {
   }
 
   private void adjustAll() throws Exception {
-    for (Listing listing : listed()) {
+    for (WorkListEntry listing : listed()) {
       if (due(listing.orderId()).isReady()) {
         force(due(listing.orderId()).adjustment());
       }
     }
   }
 
-  private List<Listing> listed() throws Exception {
-    return committed().listed(ListRange.all(Subjects.ofAdjustments()), Query.MAX_LIMIT);
+  private List<WorkListEntry> listed() throws Exception {
+    return committed().listed(ListRange.all(IndexKeys.ofAdjustments()), Query.MAX_LIMIT);
   }
 
   private OrderQuery.FoundAdjustment due(String order) throws Exception {
-    return Adjustments.find(order, committed());
+    return ReservationAdjustments.find(order, committed());
   }
 
   private Order read(String order) throws Exception {
     Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(order, "c")));
-    QueryAnswering answering =
-        new QueryAnswering(
-            ME, CatalogueQueries.builtIn(), new RestaurantMemory(), ProviderMode.OFFLINE);
+    QueryEngine answering =
+        new QueryEngine(
+            ME, CatalogueQueries.builtIn(), new QueryCaches(), OpenDataMode.OFFLINE);
     return ((OrderQuery.FoundOrder)
             Json.read(answering.answer(query, committed()).answer().bytes(), Answer.class))
         .order();
@@ -339,7 +339,7 @@ class ReservationTest {
         .formatted(
             now.fact(StockFacts.stockKey("r"), StockFact.class).orElseThrow().left("pie"),
             now.fact(VoucherFacts.voucherKey("LUCKY"), VoucherFact.class).orElseThrow().used(),
-            now.fact(OrderFacts.quartersKey("r", Quarter.dayOf(SEVEN)), QuartersFact.class)
+            now.fact(OrderFacts.quartersKey("r", QuarterHour.dayOf(SEVEN)), QuartersFact.class)
                 .orElse(QuartersFact.NONE)
                 .taken(SEVEN));
   }

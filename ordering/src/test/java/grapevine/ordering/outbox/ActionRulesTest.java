@@ -3,11 +3,11 @@ package grapevine.ordering.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** What decisions do to the fact of an action. */
 class ActionRulesTest {
   private static final Task TASK = Facts.task("a", "till");
-  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+  private static final String ORDER = DerivedIds.orderId(new Hash128(1, 2));
 
   private final Facts facts = new Facts();
 
@@ -34,7 +34,7 @@ class ActionRulesTest {
   @Test
   void of_two_members_that_take_the_same_turn_one_loses() {
     assertThat(take(0, "rm1")).isEqualTo(ForcedResult.DONE);
-    assertThat(take(0, "rm2")).isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(take(0, "rm2")).isEqualTo(ForcedResult.SUPERSEDED);
 
     assertThat(facts.action("a"))
         .isEqualTo(new Action(TASK, Action.State.TAKEN, 1, 0, 10, 70, "rm1", false, null));
@@ -45,9 +45,9 @@ class ActionRulesTest {
     take(0, "rm1");
     take(1, "rm2");
     Checkout checkout = new Checkout(ORDER, "", 900, "Soup", "https://shop.invalid/", 99, 0);
-    Attempt found = Attempt.done(null).finding(new FollowOrder("r", checkout, null, 0, null, 20));
+    Attempt found = Attempt.done(null).finding(new SyncPaymentWithOrder("r", checkout, null, 0, null, 20));
 
-    assertThat(end(1, found)).isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(end(1, found)).isEqualTo(ForcedResult.SUPERSEDED);
     assertThat(facts.action("a").state()).isEqualTo(Action.State.TAKEN);
     assertThat(facts.get(Payment.key(ORDER))).isEmpty();
 
@@ -59,7 +59,7 @@ class ActionRulesTest {
   void an_action_that_has_ended_is_not_taken_until_it_is_wanted_anew() {
     take(0, "rm1");
     end(1, Attempt.givenUp("Gone."));
-    assertThat(take(1, "rm2")).isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(take(1, "rm2")).isEqualTo(ForcedResult.SUPERSEDED);
 
     Action.want(TASK, 30, facts);
 
@@ -95,10 +95,10 @@ class ActionRulesTest {
 
   @Test
   void a_batch_says_which_of_its_steps_were_lost() {
-    TakeAction take = new TakeAction("a", 0, "rm1", 70);
+    LeaseAction take = new LeaseAction("a", 0, "rm1", 70);
 
-    assertThat(new Batch(List.of(new TakeAction("b", 0, "rm1", 70), take, take)).decide(facts))
-        .isEqualTo(new ForcedResult.StepsLost(List.of(0, 2)));
+    assertThat(new Batch(List.of(new LeaseAction("b", 0, "rm1", 70), take, take)).decide(facts))
+        .isEqualTo(new ForcedResult.StepsRejected(List.of(0, 2)));
   }
 
   @Test
@@ -109,14 +109,14 @@ class ActionRulesTest {
         facts
             .state()
             .newest(
-                RowIndex.AUDIENCE, Subjects.of("till"), OperationKind.FACT, ListCursor.START, 10);
+                RowIndex.AUDIENCE, IndexKeys.of("till"), OperationKind.FACT, ListCursor.START, 10);
 
     assertThat(rows).map(Fact::keyIn).containsExactly(Action.key("a"));
     assertThat(IndexEntry.of(rows.get(0).record())).isEqualTo(rows.get(0).indexEntry());
   }
 
   private ForcedResult take(int turn, String member) {
-    return new TakeAction("a", turn, member, 70).decide(facts);
+    return new LeaseAction("a", turn, member, 70).decide(facts);
   }
 
   private ForcedResult end(int turn, Attempt attempt) {

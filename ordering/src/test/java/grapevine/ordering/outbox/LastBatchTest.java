@@ -6,11 +6,11 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.RowsOnDisk;
-import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class LastBatchTest {
   private static final MemberId ONE = new MemberId("rm1", 1);
   private static final MemberId OTHER = new MemberId("rm2", 1);
-  private static final ForcedResult FIRST_LOST = new ForcedResult.StepsLost(List.of(0));
+  private static final ForcedResult FIRST_LOST = new ForcedResult.StepsRejected(List.of(0));
 
   private final Set<String> keys = new HashSet<>();
   private final OrderingState state =
@@ -55,8 +55,8 @@ class LastBatchTest {
     long sequence = state.sequence();
 
     assertThat(decide(batch(ONE, 2, 0))).isEqualTo(FIRST_LOST);
-    assertThat(decide(batch(ONE, 1, 0))).isEqualTo(ForcedResult.OVERTAKEN);
-    assertThat(decide(batch(ONE, 2, -1))).as("of another run").isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(decide(batch(ONE, 1, 0))).isEqualTo(ForcedResult.SUPERSEDED);
+    assertThat(decide(batch(ONE, 2, -1))).as("of another run").isEqualTo(ForcedResult.SUPERSEDED);
     assertThat(state.sequence()).isEqualTo(sequence);
     assertThat(state.decision(batch(ONE, 3, 0).callId())).isEmpty();
   }
@@ -73,7 +73,7 @@ class LastBatchTest {
   }
 
   private void agreeOn(int level) {
-    decide(new RaiseLevel(level).toUpdate());
+    decide(new RaiseFeatureLevel(level).toUpdate());
     keys.clear();
   }
 
@@ -81,7 +81,7 @@ class LastBatchTest {
     CallId callId = LastBatch.callId(member, number, hash);
     Batch batch =
         new Batch(
-            List.of(new TakeAction("none", 0, "rm1", 0), new SetAddressExceptions(List.of())));
+            List.of(new LeaseAction("none", 0, "rm1", 0), new SetAddressAllowlist(List.of())));
     return new Update(callId, Token.EMPTY, 1, callId.low(), Payload.of(Json.bytes(batch)));
   }
 

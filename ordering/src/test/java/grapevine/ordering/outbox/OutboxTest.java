@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.cluster.ClusterFacts;
-import grapevine.ordering.cluster.RaiseLevel;
-import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
@@ -38,11 +38,11 @@ class OutboxTest {
   private static final Set<Task.Kind> ALL_KINDS = Set.of(Task.Kind.values());
   private static final MemberId ONE = new MemberId("rm1", 1);
   private static final MemberId OTHER = new MemberId("rm2", 1);
-  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+  private static final String ORDER = DerivedIds.orderId(new Hash128(1, 2));
   private static final VectorTimestamp PLACED = VectorTimestamp.ZERO.with(ONE, 7);
 
   private final Facts facts = new Facts();
-  private final List<Cause> causes = new ArrayList<>();
+  private final List<OutboxTrigger> causes = new ArrayList<>();
   private List<MemberId> there = List.of(ONE);
   private long now = 1_000_000;
   private long runs;
@@ -88,22 +88,22 @@ class OutboxTest {
   }
 
   /** Any list will do as that of a cause. */
-  private record Following(Supplier<ForcedOperation> step) implements Cause {
+  private record Following(Supplier<ForcedOperation> step) implements OutboxTrigger {
     @Override
     public long list() {
-      return Subjects.ofWantedActions();
+      return IndexKeys.ofWantedActions();
     }
 
     @Override
     public Optional<Step> find(
-        Listing entry, Cursor unsaved, CommittedState state, long nowMillis) {
+        WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis) {
       return Optional.of(new Step(step.get(), PLACED));
     }
   }
 
   @BeforeEach
   void agreeOnTheLevel() {
-    new RaiseLevel(FeatureLevel.SIXTH).decide(facts);
+    new RaiseFeatureLevel(FeatureLevel.SIXTH).decide(facts);
   }
 
   @Test
@@ -112,7 +112,7 @@ class OutboxTest {
     want("a", "till");
 
     Update take = member.look().orElseThrow();
-    assertThat(steps(take)).containsExactly(new TakeAction("a", 0, "rm1", now + 60_000));
+    assertThat(steps(take)).containsExactly(new LeaseAction("a", 0, "rm1", now + 60_000));
     assertThat(member.decide(take)).containsExactly(facts.action("a"));
     assertThat(member.look()).isEmpty();
 
@@ -171,7 +171,7 @@ class OutboxTest {
 
   @Test
   void a_restarted_member_numbers_its_batches_from_the_last_one_on() {
-    new RaiseLevel(FeatureLevel.SEVENTH).decide(facts);
+    new RaiseFeatureLevel(FeatureLevel.SEVENTH).decide(facts);
     LastBatch last = new LastBatch(LastBatch.callId(ONE, 41, 0).low(), ForcedResult.DONE);
     facts.keep(LastBatch.key(ONE), last);
     want("a", "till");
@@ -185,8 +185,8 @@ class OutboxTest {
   @Test
   void the_second_member_leaves_an_unannounced_order_to_the_cursor_of_the_first() {
     there = List.of(ONE, OTHER);
-    List<Listing> order =
-        List.of(new Listing(Subjects.ofUnannounced(), ListCursor.endOf(0), 0, null));
+    List<WorkListEntry> order =
+        List.of(new WorkListEntry(IndexKeys.ofUnannounced(), ListCursor.endOf(0), 0, null));
     List<Outbox> outboxes = List.of(new Member(ONE).outbox, new Member(OTHER).outbox);
     Supplier<OutboxInput> listed =
         () ->
@@ -377,7 +377,7 @@ class OutboxTest {
     want("new", "till");
     Member member = new Member(ONE);
 
-    assertThat(new ListScan(Subjects.ofWantedActions()).next(facts.state(), now))
+    assertThat(new ListScan(IndexKeys.ofWantedActions()).next(facts.state(), now))
         .hasSize(2 * ListScan.PAGE);
     assertThat(member.reader.overdueMillis(facts.state(), now)).isEqualTo(backlog);
     assertThat(ids(member.work())).containsExactly("a0", "a1", "new");
@@ -391,20 +391,20 @@ class OutboxTest {
   @Test
   void one_batch_waits_for_the_records_of_a_cause_wants_its_action_and_takes_it() {
     Checkout checkout = new Checkout(ORDER, "", 900, "Soup", "https://shop.invalid/", now, now);
-    FollowOrder follow = new FollowOrder("r", checkout, null, 0, null, now);
+    SyncPaymentWithOrder follow = new SyncPaymentWithOrder("r", checkout, null, 0, null, now);
     Member member = memberWithCause(() -> follow);
 
     Update batch = member.look().orElseThrow();
 
     assertThat(batch.prev().vector()).isEqualTo(PLACED);
     assertThat(steps(batch))
-        .containsExactly(follow, new TakeAction("pay-" + ORDER, 0, "rm1", now + 60_000));
+        .containsExactly(follow, new LeaseAction("pay-" + ORDER, 0, "rm1", now + 60_000));
     assertThat(member.decide(batch)).containsExactly(facts.action("pay-" + ORDER));
   }
 
   @Test
   void an_entry_that_stays_in_the_list_of_a_cause_is_read_again_only_after_a_pause() {
-    Member member = memberWithCause(() -> new AskProvider(ORDER, 0));
+    Member member = memberWithCause(() -> new RefreshPayment(ORDER, 0));
     member.decide(member.look().orElseThrow());
 
     now += 999;
@@ -415,7 +415,7 @@ class OutboxTest {
 
   @Test
   void an_entry_that_has_stayed_for_long_is_read_more_rarely() {
-    Member member = memberWithCause(() -> new AskProvider(ORDER, 0));
+    Member member = memberWithCause(() -> new RefreshPayment(ORDER, 0));
     member.decide(member.look().orElseThrow());
     now += 600_000;
     member.decide(member.look().orElseThrow());
@@ -428,9 +428,9 @@ class OutboxTest {
 
   @Test
   void the_newest_entries_of_each_cause_are_read_first() {
-    List<Listing> entries = new ArrayList<>(List.of(new Listing(1, ListCursor.endOf(0), 0, null)));
-    for (int i = 0; i <= Selection.OF_CAUSE_MAX; i++) {
-      entries.add(new Listing(2, ListCursor.endOf(i), 0, null));
+    List<WorkListEntry> entries = new ArrayList<>(List.of(new WorkListEntry(1, ListCursor.endOf(0), 0, null)));
+    for (int i = 0; i <= WorkSelector.OF_CAUSE_MAX; i++) {
+      entries.add(new WorkListEntry(2, ListCursor.endOf(i), 0, null));
     }
     var listed =
         new OutboxInput.Listed(
@@ -444,7 +444,7 @@ class OutboxTest {
 
   @Test
   void a_cause_that_throws_holds_up_nothing_else() {
-    Member member = memberWithCause(() -> new AskProvider("no order", 0));
+    Member member = memberWithCause(() -> new RefreshPayment("no order", 0));
     want("a", "till");
 
     assertThat(ids(member.work())).containsExactly("a");
@@ -472,14 +472,14 @@ class OutboxTest {
   void a_performer_that_throws_or_says_too_much_has_failed_and_waits_longer_each_time() {
     Action action =
         new Action(Facts.task("a", "till"), Action.State.TAKEN, 4, 3, 0, 0, "rm1", false, null);
-    Performer throwing =
+    ActionPerformer throwing =
         (any, states, atMillis) -> {
           throw new IllegalStateException("a secret");
         };
-    Performer wordy = (any, states, atMillis) -> Attempt.done("x".repeat(Batch.BYTES_MAX));
+    ActionPerformer wordy = (any, states, atMillis) -> Attempt.done("x".repeat(Batch.BYTES_MAX));
 
-    for (Performer performer : List.of(throwing, wordy)) {
-      assertThat(new Performers(Map.of(Task.Kind.WEBHOOK, performer)).perform(action, null, now))
+    for (ActionPerformer performer : List.of(throwing, wordy)) {
+      assertThat(new ActionPerformers(Map.of(Task.Kind.WEBHOOK, performer)).perform(action, null, now))
           .isEqualTo(
               Attempt.failed(
                   "The try has failed inside the cluster. See the log of rm1.", now + 8_000));

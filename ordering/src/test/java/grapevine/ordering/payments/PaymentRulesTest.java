@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.Refund.State;
-import grapevine.ordering.payments.Statement.Refunded;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decisions about money, one rule a test. */
 class PaymentRulesTest {
-  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+  private static final String ORDER = DerivedIds.orderId(new Hash128(1, 2));
   private static final Checkout CHECKOUT = new Checkout(ORDER, "", 2000, "Vine", "/", 900, 0);
 
   private final Map<String, byte[]> facts = new HashMap<>();
@@ -44,10 +44,10 @@ class PaymentRulesTest {
   void a_member_that_lags_behind_changes_nothing() {
     hold();
     follow(1500L);
-    assertThat(rules.follow(new FollowOrder("r", CHECKOUT, 0L, 9, 0L, 1)))
-        .isEqualTo(ForcedResult.OVERTAKEN);
-    assertThat(rules.follow(new FollowOrder("r", CHECKOUT, null, 0, null, 1)))
-        .isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(rules.follow(new SyncPaymentWithOrder("r", CHECKOUT, 0L, 9, 0L, 1)))
+        .isEqualTo(ForcedResult.SUPERSEDED);
+    assertThat(rules.follow(new SyncPaymentWithOrder("r", CHECKOUT, null, 0, null, 1)))
+        .isEqualTo(ForcedResult.SUPERSEDED);
     assertThat(book().takePence()).isEqualTo(1500);
   }
 
@@ -70,7 +70,7 @@ class PaymentRulesTest {
   @Test
   void a_hold_after_the_end_opens_nothing_and_is_released() {
     follow(null);
-    rules.note(new NoteStatement(ORDER, null, List.of(), true, 1));
+    rules.note(new RecordProviderStatus(ORDER, null, List.of(), true, 1));
     tell(Stage.HELD);
     follow(2000L);
     assertThat(book().heldAtMillis()).isNull();
@@ -124,7 +124,7 @@ class PaymentRulesTest {
     rules.refund(ORDER, "r", new Refund("a", 700, State.WANTED, "Cold", 1), 1000);
     assertThat(rules.refund(ORDER, "r", new Refund("b", 301, State.WANTED, "Cold", 1), 1000))
         .isEqualTo(new ForcedResult.RefundTooLarge(300));
-    rules.ask(new AskProvider(ORDER, 1));
+    rules.ask(new RefreshPayment(ORDER, 1));
     assertThat(refunds()).containsExactly("a 700 BY_HAND");
     assertThat(facts).containsOnlyKeys(Payment.key(ORDER));
   }
@@ -164,9 +164,9 @@ class PaymentRulesTest {
   @ParameterizedTest
   @ValueSource(ints = {FeatureLevel.SIXTH, FeatureLevel.SEVENTH})
   void from_level_seven_a_refund_of_cash_does_not_lessen_what_goes_back_to_the_card(int level) {
-    new RaiseLevel(level).decide(state);
+    new RaiseFeatureLevel(level).decide(state);
     take();
-    rules.follow(new FollowOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+    rules.follow(new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
     rules.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000);
 
     tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
@@ -181,12 +181,12 @@ class PaymentRulesTest {
   void a_failed_refund_is_not_made_again_and_stays_repaid() {
     take();
     refund("a", 2000);
-    assertThat(rules.repaid(new MarkRepaid(ORDER, "a"))).isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(rules.repaid(new MarkRefundRepaid(ORDER, "a"))).isEqualTo(ForcedResult.SUPERSEDED);
     Refunded failed = new Refunded("a", 2000, State.FAILED, 1);
     tell(Stage.TAKEN, failed);
     assertThat(book().refundablePence()).isZero();
 
-    rules.repaid(new MarkRepaid(ORDER, "a"));
+    rules.repaid(new MarkRefundRepaid(ORDER, "a"));
     tell(Stage.TAKEN, failed);
     assertThat(refunds()).containsExactly("a 2000 BY_HAND");
   }
@@ -205,7 +205,7 @@ class PaymentRulesTest {
     String action = Action.key(book().task().id());
     List<Runnable> decisions =
         List.of(
-            () -> follow(1900L), () -> refund("a", 1), () -> rules.ask(new AskProvider(ORDER, 1)));
+            () -> follow(1900L), () -> refund("a", 1), () -> rules.ask(new RefreshPayment(ORDER, 1)));
     for (Runnable decision : decisions) {
       facts.remove(action);
       decision.run();
@@ -228,15 +228,15 @@ class PaymentRulesTest {
     Long before =
         state.find(Payment.key(ORDER), Payment.class).map(Payment::decidedFor).orElse(null);
     long next = before == null ? 0 : before + 1;
-    assertThat(rules.follow(new FollowOrder("r", CHECKOUT, before, next, duePence, 1)))
+    assertThat(rules.follow(new SyncPaymentWithOrder("r", CHECKOUT, before, next, duePence, 1)))
         .isEqualTo(ForcedResult.DONE);
   }
 
   private void tell(Stage stage, Refunded... refunds) {
-    Statement said =
-        new Statement(
+    ProviderStatus said =
+        new ProviderStatus(
             "cs", stage, null, "pi", stage == Stage.TAKEN ? 2000 : 0, List.of(refunds), null);
-    rules.note(new NoteStatement(ORDER, said, List.of(), false, 1));
+    rules.note(new RecordProviderStatus(ORDER, said, List.of(), false, 1));
   }
 
   private ForcedResult refund(String id, long pence) {

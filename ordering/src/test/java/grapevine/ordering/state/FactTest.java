@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -41,14 +41,14 @@ class FactTest {
   @Test
   void only_a_text_at_the_top_of_the_value_is_its_audience() {
     assertThat(audience("{'in':{'audience':'x'},'courier':[1],'audience':'y'}"))
-        .isEqualTo(Subjects.of("y"));
+        .isEqualTo(IndexKeys.of("y"));
     assertThat(audience("{'audience':{'audience':'x'}}")).isNull();
     assertThat(audience("{'audience':null}")).isNull();
   }
 
   @Test
   void a_kept_row_is_not_shown_to_a_reader_of_an_earlier_state() {
-    LastFacts facts = new LastFacts();
+    FactCache facts = new FactCache();
     OperationRow newer = Fact.row(5, "k", Json.bytes(Map.of("n", 2)), BY);
     facts.keep(Fact.row(3, "k", Json.bytes(Map.of("n", 1)), BY));
     facts.keep(newer);

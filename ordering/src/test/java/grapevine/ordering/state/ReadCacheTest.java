@@ -20,7 +20,7 @@ class ReadCacheTest {
   private static final long OTHER = -2;
 
   private final RecentRows rows = new RecentRows();
-  private final OpenWork openWork = new OpenWork(RowsOnDisk.NONE);
+  private final WorkListUpdater openWork = new WorkListUpdater(RowsOnDisk.NONE);
   private final ReadCache<Long, Integer> counts = ReadCache.of(1 << 20, count -> 0);
   private long sequence;
   private int readings;
@@ -57,7 +57,7 @@ class ReadCacheTest {
   void a_value_that_changed_long_before_it_was_cached_is_not_kept() throws CommittedState.Outdated {
     CommittedState old = state();
     put(1, KEY, 0);
-    for (int i = 0; i < Dependencies.CHANGES_MAX; i++) {
+    for (int i = 0; i < CacheDependencies.CHANGES_MAX; i++) {
       put(2 + i, OTHER, 0);
     }
     assertThat(count(KEY, old)).isZero();

@@ -2,7 +2,7 @@ package grapevine.ordering.takings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
@@ -53,7 +53,7 @@ class VatShareTest {
             0,
             "r",
             "Oak",
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             null,
             lines,
             subtotal,

@@ -26,26 +26,26 @@ class GeneratedTextTest {
   void postcodes() {
     Fuzz.texts(ROUNDS, random -> pick(random, POSTCODES))
         .drive(
-            text -> TypedPostcode.parse(text).orElseThrow(Fuzz.Refused::new),
+            text -> PostcodeParser.parse(text).orElseThrow(Fuzz.Refused::new),
             Fuzz.Refused.class,
-            (text, code) -> assertThat(TypedPostcode.parse(code)).contains(code));
+            (text, code) -> assertThat(PostcodeParser.parse(code)).contains(code));
   }
 
   @Test
   void suggested_postcodes() {
     Fuzz.texts(ROUNDS, random -> pick(random, List.of("DHl 3LE", "DH1 3L3", "MI IAE", "0X1 1AA")))
         .drive(
-            TypedPostcode::suggestion,
+            PostcodeParser::suggestion,
             Fuzz.Never.class,
             (text, suggested) ->
-                suggested.ifPresent(code -> assertThat(TypedPostcode.parse(code)).contains(code)));
+                suggested.ifPresent(code -> assertThat(PostcodeParser.parse(code)).contains(code)));
   }
 
   @Test
   void days() {
     Fuzz.texts(ROUNDS, random -> pick(random, DAYS))
         .drive(
-            TypedHours::days,
+            HoursParser::days,
             IllegalArgumentException.class,
             (text, days) -> assertThat(days).isNotEmpty().allMatch(day -> day >= 0 && day < 7));
   }
@@ -54,11 +54,11 @@ class GeneratedTextTest {
   void times_of_a_day() {
     Fuzz.texts(ROUNDS, random -> span(random) + ", " + span(random))
         .drive(
-            TypedHours::spans,
+            HoursParser::spans,
             IllegalArgumentException.class,
             (text, spans) -> {
               for (List<String> span : spans) {
-                assertThat(TypedHours.span(span.get(0), span.get(1))).isEqualTo(span);
+                assertThat(HoursParser.span(span.get(0), span.get(1))).isEqualTo(span);
               }
             });
   }
@@ -72,11 +72,11 @@ class GeneratedTextTest {
   void vouchers() {
     Fuzz.texts(ROUNDS, random -> "abcd-efgh-" + random.nextInt(1_000))
         .drive(
-            TypedVoucher::clean,
+            VoucherCodeParser::clean,
             Fuzz.Never.class,
             (text, code) -> {
-              assertThat(TypedVoucher.clean(code)).isEqualTo(code);
-              assertThat(TypedVoucher.alike(code)).doesNotContain(code);
+              assertThat(VoucherCodeParser.clean(code)).isEqualTo(code);
+              assertThat(VoucherCodeParser.alike(code)).doesNotContain(code);
             });
   }
 
@@ -89,7 +89,7 @@ class GeneratedTextTest {
             Fuzz.Never.class,
             (text, words) -> {
               IndexedWords dish = IndexedWords.of(new Lexicon(), text, List.of());
-              assertThat(new IndexedWords.Sought(words).isIn(dish))
+              assertThat(new IndexedWords.Search(words).isIn(dish))
                   .isEqualTo(!words.words().isEmpty());
               assertThat(Slug.of(text)).matches("([a-z0-9]+(-[a-z0-9]+)*)?");
             });

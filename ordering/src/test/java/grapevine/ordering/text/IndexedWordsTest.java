@@ -2,7 +2,7 @@ package grapevine.ordering.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.text.IndexedWords.Sought;
+import grapevine.ordering.text.IndexedWords.Search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -27,7 +27,7 @@ class IndexedWordsTest {
     IndexedWords restaurant =
         IndexedWords.of(
             new Lexicon(), "Mario's", List.of("Chicken Pizza", "Vegetable Pie", "Lamb Curry"));
-    assertThat(new Sought(SearchWords.of(sought)).isIn(restaurant)).isEqualTo(isFound);
+    assertThat(new Search(SearchWords.of(sought)).isIn(restaurant)).isEqualTo(isFound);
   }
 
   @Test
@@ -35,7 +35,7 @@ class IndexedWordsTest {
     Random dice = new Random(5);
     for (int run = 0; run < 2_000; run++) {
       Lexicon lexicon = new Lexicon();
-      Sought sought = new Sought(SearchWords.of(words(dice, 1 + dice.nextInt(3))));
+      Search sought = new Search(SearchWords.of(words(dice, 1 + dice.nextInt(3))));
       SearchWords words = sought.words();
       // Two texts in a row, because one search looks into many while the lexicon grows.
       for (int text = 0; text < 2; text++) {

@@ -23,15 +23,15 @@ class TypedTextSeedsTest {
   void a_cleaned_text_is_clean_and_cleaning_it_again_changes_nothing() {
     for (int seed = 0; seed < SEEDS; seed++) {
       String typed = text(seed);
-      String lines = TypedText.lines(typed);
+      String lines = TextCleaner.lines(typed);
       assertThat(lines.codePoints())
           .as("seed %d", seed)
           .noneMatch(c -> c != '\n' && Character.isISOControl(c))
           .noneMatch(c -> Character.getType(c) == Character.SURROGATE);
-      assertThat(TypedText.lines(lines)).as("seed %d", seed).isEqualTo(lines);
-      String line = TypedText.line(typed);
+      assertThat(TextCleaner.lines(lines)).as("seed %d", seed).isEqualTo(lines);
+      String line = TextCleaner.line(typed);
       assertThat(line).as("seed %d", seed).doesNotContain("\n");
-      assertThat(TypedText.line(line)).as("seed %d", seed).isEqualTo(line);
+      assertThat(TextCleaner.line(line)).as("seed %d", seed).isEqualTo(line);
     }
   }
 
@@ -39,14 +39,14 @@ class TypedTextSeedsTest {
   void what_a_reader_returns_means_the_same_when_it_is_typed() {
     for (int seed = 0; seed < SEEDS; seed++) {
       String typed = text(seed);
-      TypedPostcode.parse(typed)
-          .ifPresent(code -> assertThat(TypedPostcode.parse(code)).contains(code));
-      TypedPostcode.suggestion(typed)
-          .ifPresent(code -> assertThat(TypedPostcode.parse(code)).contains(code));
+      PostcodeParser.parse(typed)
+          .ifPresent(code -> assertThat(PostcodeParser.parse(code)).contains(code));
+      PostcodeParser.suggestion(typed)
+          .ifPresent(code -> assertThat(PostcodeParser.parse(code)).contains(code));
       UniqueName.parse(typed)
           .ifPresent(name -> assertThat(UniqueName.parse(name.shown())).contains(name));
-      String voucher = TypedVoucher.clean(typed);
-      assertThat(TypedVoucher.clean(voucher)).as("seed %d", seed).isEqualTo(voucher);
+      String voucher = VoucherCodeParser.clean(typed);
+      assertThat(VoucherCodeParser.clean(voucher)).as("seed %d", seed).isEqualTo(voucher);
       assertHours(typed);
     }
   }
@@ -54,12 +54,12 @@ class TypedTextSeedsTest {
   private static void assertHours(String typed) {
     List<List<String>> spans;
     try {
-      spans = TypedHours.spans(typed);
+      spans = HoursParser.spans(typed);
     } catch (IllegalArgumentException e) {
       return; // It says how to write it.
     }
     for (List<String> span : spans) {
-      assertThat(TypedHours.span(span.get(0), span.get(1))).as(typed).isEqualTo(span);
+      assertThat(HoursParser.span(span.get(0), span.get(1))).as(typed).isEqualTo(span);
     }
   }
 

@@ -4,13 +4,13 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.database.RowAgesFile;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureTurns;
-import grapevine.ordering.erasure.RowFinder;
+import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.erasure.ErasureRowFinder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.MemberId;
@@ -45,13 +45,13 @@ public final class ErasureJob {
   private final MemberId me;
   private final Supplier<List<MemberId>> there;
   private final InternalUpdateSubmitter updates;
-  private final CommittedStates states;
+  private final CommittedStateSource states;
   private final IntSupplier unwritten;
   private final PurgeJob purge;
   private final ErasureListFile list;
   private final ErasureMetrics metrics;
   private final HostClock clock;
-  private final RowFinder finder = new RowFinder();
+  private final ErasureRowFinder finder = new ErasureRowFinder();
   private final Eraser eraser;
   private final RowAgesFile agesFile;
   private int level;
@@ -69,7 +69,7 @@ public final class ErasureJob {
       MemberId me,
       Supplier<List<MemberId>> there,
       InputQueue queue,
-      CommittedStates states,
+      CommittedStateSource states,
       IntSupplier unwritten,
       PurgeJob purge,
       ErasureListFile list,
@@ -92,7 +92,7 @@ public final class ErasureJob {
   public void start(Scheduler scheduler, JobWakeups wakeups) {
     purge.start(scheduler);
     Runnable wake = scheduler.pace("erasure", Duration.ZERO, this::look);
-    for (long key : List.of(Subjects.of(Erasure.ALL), Fact.callId(SettingsFact.KEY).high())) {
+    for (long key : List.of(IndexKeys.of(Erasure.ALL), Fact.callId(SettingsFact.KEY).high())) {
       wakeups.on(
           key,
           () -> {
@@ -151,7 +151,7 @@ public final class ErasureJob {
    * before any of them purges, so the first one's fillers serve them all.
    */
   private void noteEnd(CommittedState state) throws CommittedState.Outdated {
-    long turn = ErasureTurns.in(state::fact).toPurge();
+    long turn = ErasureProgress.in(state::fact).toPurge();
     if (turn > endTurn) {
       endTurn = turn;
       endIndex = state.timestamps().forcedIndex();

@@ -2,10 +2,10 @@ package grapevine.replica.erasure;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.database.DurableFiles;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * finds it even if the database is lost (R30). One thread calls {@link #keep}.
  */
 public final class ErasureListFile {
-  private static final long ALL = Subjects.of(Erasure.ALL);
+  private static final long ALL = IndexKeys.of(Erasure.ALL);
   private static final int PAGE = 100;
   private static final Logger LOG = LoggerFactory.getLogger(ErasureListFile.class);
 
@@ -39,7 +39,7 @@ public final class ErasureListFile {
   private volatile byte[] text;
 
   public ErasureListFile(Path directory, String clusterId) {
-    this.file = directory.resolve(ErasureListText.NAME);
+    this.file = directory.resolve(ErasureListFormat.NAME);
     this.clusterId = clusterId;
   }
 
@@ -54,7 +54,7 @@ public final class ErasureListFile {
       ErasureList now = (list == null ? listInFile() : list).plus(new ErasureList(changed));
       if (!now.equals(list)) {
         list = now;
-        text = new ErasureListText(clusterId, now).bytes();
+        text = new ErasureListFormat(clusterId, now).bytes();
         isWritten = false;
       }
     }
@@ -112,7 +112,7 @@ public final class ErasureListFile {
       return ErasureList.EMPTY;
     }
     try {
-      ErasureListText found = ErasureListText.read(file);
+      ErasureListFormat found = ErasureListFormat.read(file);
       return found.clusterId().equals(clusterId) ? found.list() : ErasureList.EMPTY;
     } catch (IOException e) {
       LOG.warn("rewriting {} because it {}", file, e.getMessage());

@@ -2,7 +2,7 @@ package grapevine.replica.erasure;
 
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.erasure.ErasureList;
-import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.ErasureListFormat;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -37,16 +37,16 @@ public final class ErasureListFinder {
    * @throws IllegalArgumentException it is no whole list
    */
   public void add(Path file) {
-    ErasureListText text;
+    ErasureListFormat text;
     try {
-      text = ErasureListText.read(file);
+      text = ErasureListFormat.read(file);
     } catch (IOException e) {
       throw new IllegalArgumentException(cause(file, e) + ": pass a different file to --erasures", e);
     }
     if (text.damage().isPresent()) {
       throw new IllegalArgumentException(
           "%s %s: pass a complete copy to --erasures. To use the readable part of this file, put it next to the backup as %s"
-              .formatted(file, text.damage().get(), ErasureListText.NAME));
+              .formatted(file, text.damage().get(), ErasureListFormat.NAME));
     }
     if (isOfAnother(text)) {
       warnings.add(whose(file, text) + ". It is used, because --erasures names it.");
@@ -63,11 +63,11 @@ public final class ErasureListFinder {
    * @throws IllegalArgumentException they are of several clusters, and no key says which is meant
    */
   public void search(Path backup, Optional<Path> key) {
-    filesBeside(backup, ErasureListText.NAMES).forEach(this::found);
+    filesBeside(backup, ErasureListFormat.NAMES).forEach(this::found);
     if (key.isPresent()) {
-      filesBeside(key.get(), ErasureListText.NAMES).forEach(this::found);
+      filesBeside(key.get(), ErasureListFormat.NAMES).forEach(this::found);
       filesBeside(key.get(), "*").stream()
-          .map(directory -> directory.resolve(ErasureListText.NAME))
+          .map(directory -> directory.resolve(ErasureListFormat.NAME))
           .filter(Files::exists)
           .forEach(this::found);
     }
@@ -100,7 +100,7 @@ public final class ErasureListFinder {
       return;
     }
     try {
-      ErasureListText text = ErasureListText.read(file);
+      ErasureListFormat text = ErasureListFormat.read(file);
       // The retention of another cluster would erase orders that this one has to keep.
       if (isOfAnother(text)) {
         warnings.add(whose(file, text) + ". It is not used; pass it to --erasures if it applies to this cluster.");
@@ -115,7 +115,7 @@ public final class ErasureListFinder {
     }
   }
 
-  private void use(Path file, ErasureListText text) {
+  private void use(Path file, ErasureListFormat text) {
     List<ErasureList.Entry> entries = text.list().entries();
     String newest =
         entries.isEmpty()
@@ -126,16 +126,16 @@ public final class ErasureListFinder {
     list = list.plus(text.list());
   }
 
-  private boolean isOfAnother(ErasureListText text) {
+  private boolean isOfAnother(ErasureListFormat text) {
     return clusterId.filter(id -> !id.equals(text.clusterId())).isPresent();
   }
 
-  private static String whose(Path file, ErasureListText text) {
+  private static String whose(Path file, ErasureListFormat text) {
     return file + " belongs to cluster " + text.clusterId() + ", but --cluster-key belongs to a different cluster";
   }
 
   private static String cause(Path file, IOException e) {
-    return e instanceof ErasureListText.Refused
+    return e instanceof ErasureListFormat.Refused
         ? file + " " + e.getMessage()
         : file + " cannot be read (" + e + ")";
   }

@@ -6,7 +6,7 @@ import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import java.util.List;
 
 /** Reports metrics about the unfinished erasures of personal data that this member knows of. Thread-safe. */
@@ -15,7 +15,7 @@ public final class ErasureMetrics {
   private static final ListRange OLDEST_FIRST =
       new ListRange(Erasure.OPEN, ListCursor.endOf(Long.MIN_VALUE), Long.MAX_VALUE, false);
 
-  private volatile List<Listing> open = List.of();
+  private volatile List<WorkListEntry> open = List.of();
 
   public ErasureMetrics(ProcessMetrics metrics, HostClock clock) {
     metrics.gauge("grapevine.erasures.open", "erasures that are not complete", () -> open.size());
@@ -34,7 +34,7 @@ public final class ErasureMetrics {
   }
 
   private long oldestMillis(long nowMillis) {
-    List<Listing> all = open;
+    List<WorkListEntry> all = open;
     return all.isEmpty() ? 0 : Math.max(0, nowMillis - all.get(0).place().atMillis());
   }
 }

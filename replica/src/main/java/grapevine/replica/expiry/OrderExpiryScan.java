@@ -5,7 +5,7 @@ import grapevine.database.DamagedRecordException;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
@@ -71,9 +71,9 @@ public final class OrderExpiryScan {
       madeBefore = made;
       made = new HashSet<>();
     }
-    List<Listing> due = orders.due(position, nowMillis - age, ROWS_AT_ONCE);
+    List<WorkListEntry> due = orders.due(position, nowMillis - age, ROWS_AT_ONCE);
     List<Update> updates = new ArrayList<>();
-    for (Listing placed : due) {
+    for (WorkListEntry placed : due) {
       if (madeBefore.contains(placed.order())) {
         made.add(placed.order());
       } else if (isForOthers || isMine(placed.orderId(), report)) {
@@ -86,7 +86,7 @@ public final class OrderExpiryScan {
     return new ScanResult(updates, isAll);
   }
 
-  private Optional<Unanswered> find(Listing placed) {
+  private Optional<Unanswered> find(WorkListEntry placed) {
     try {
       return orders.find(placed.order());
     } catch (DamagedRecordException e) {

@@ -50,7 +50,7 @@ public final class SmtpSender implements MailSender {
         return Outcome.TAKEN;
       } catch (MessagingException | UnsupportedEncodingException e) {
         return socket.isOver()
-            ? new Outcome(Ending.NOT_NOW, server + " did not answer in time.")
+            ? new Outcome(Status.NOT_NOW, server + " did not answer in time.")
             : failure(e, transport, mail);
       } finally {
         quit(transport);
@@ -106,12 +106,12 @@ public final class SmtpSender implements MailSender {
     }
     if (code < 400) {
       String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
-      return new Outcome(Ending.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
+      return new Outcome(Status.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
     }
-    Ending ending =
+    Status ending =
         code < 500
-            ? Ending.NOT_NOW
-            : cause instanceof SMTPAddressFailedException ? Ending.NO_MAILBOX : Ending.REFUSED;
+            ? Status.NOT_NOW
+            : cause instanceof SMTPAddressFailedException ? Status.NO_MAILBOX : Status.REFUSED;
     String what =
         thrown instanceof AuthenticationFailedException ? " refused the login: " : " answered: ";
     return new Outcome(ending, server + what + told(transport.getLastServerResponse(), mail));

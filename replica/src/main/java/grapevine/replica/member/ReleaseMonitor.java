@@ -7,7 +7,7 @@ import grapevine.common.release.FeatureLevelUpgrade;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.time.HostClock;
 import grapevine.common.tls.ClusterTls;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.Member;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
@@ -155,7 +155,7 @@ public final class ReleaseMonitor {
       proposedAtMillis = nowMillis();
       int to = due.getAsInt();
       queue.propose(
-          (isEmpty(report) ? RaiseLevel.ofNewCluster(to, isDemo) : new RaiseLevel(to)).toUpdate());
+          (isEmpty(report) ? RaiseFeatureLevel.ofNewCluster(to, isDemo) : new RaiseFeatureLevel(to)).toUpdate());
     }
   }
 

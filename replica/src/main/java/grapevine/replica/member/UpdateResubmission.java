@@ -4,8 +4,8 @@ import grapevine.common.time.Scheduler;
 import grapevine.database.BeyondRepairException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.SalvagedDatabase;
-import grapevine.ordering.answer.CommittedStates;
-import grapevine.ordering.erasure.Forgotten;
+import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.erasure.ResubmissionFilter;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
@@ -38,15 +38,15 @@ public final class UpdateResubmission {
 
   private final PublishedCoreState view;
   private final InternalUpdateSubmitter updates;
-  private final CommittedStates states;
-  private final Forgotten forgotten = new Forgotten();
+  private final CommittedStateSource states;
+  private final ResubmissionFilter forgotten = new ResubmissionFilter();
   private final ArrayDeque<Path> retired;
   // What is left of the first directory; null until it is read.
   private ArrayDeque<LogRecord> records;
   private int tries;
   private volatile boolean isPending;
 
-  public UpdateResubmission(Path data, PublishedCoreState view, InputQueue queue, CommittedStates states)
+  public UpdateResubmission(Path data, PublishedCoreState view, InputQueue queue, CommittedStateSource states)
       throws IOException {
     this.states = states;
     this.view = view;

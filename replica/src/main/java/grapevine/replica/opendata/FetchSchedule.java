@@ -1,7 +1,7 @@
 package grapevine.replica.opendata;
 
 import grapevine.common.RendezvousRanking;
-import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.protocol.MemberId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class FetchSchedule {
   static final int WANTS_MAX = 1_000;
   private static final long SOON_MILLIS = TimeUnit.SECONDS.toMillis(5);
 
-  private final Map<Want, PendingFetch> wants = new LinkedHashMap<>();
+  private final Map<DataRequest, PendingFetch> wants = new LinkedHashMap<>();
 
   /**
    * @param sinceMillis when it was first seen here
@@ -37,7 +37,7 @@ final class FetchSchedule {
    */
   private record PendingFetch(long sinceMillis, int tries, long notBeforeMillis) {}
 
-  void add(Want want, long nowMillis) {
+  void add(DataRequest want, long nowMillis) {
     if (want.atMillis() > nowMillis - AGE_MILLIS_MAX && wants.size() < WANTS_MAX) {
       wants.putIfAbsent(want, new PendingFetch(nowMillis, 0, nowMillis));
     }
@@ -48,7 +48,7 @@ final class FetchSchedule {
    *
    * @param there the members that are there, including this one
    */
-  Optional<Want> due(MemberId me, List<MemberId> there, long nowMillis) {
+  Optional<DataRequest> due(MemberId me, List<MemberId> there, long nowMillis) {
     wants.values().removeIf(pending -> pending.sinceMillis <= nowMillis - AGE_MILLIS_MAX);
     return wants.entrySet().stream()
         .filter(entry -> isDue(entry.getKey(), entry.getValue(), me, there, nowMillis))
@@ -57,13 +57,13 @@ final class FetchSchedule {
   }
 
   private static boolean isDue(
-      Want want, PendingFetch pending, MemberId me, List<MemberId> there, long nowMillis) {
+      DataRequest want, PendingFetch pending, MemberId me, List<MemberId> there, long nowMillis) {
     return nowMillis >= pending.notBeforeMillis
         && TURNS.hasCome(me, want.key(), there, nowMillis - pending.sinceMillis);
   }
 
   /** Notes a failed request. The other members have their turn before this one tries again. */
-  void tried(Want want, int members, long nowMillis) {
+  void tried(DataRequest want, int members, long nowMillis) {
     PendingFetch before = wants.get(want);
     if (before == null || before.tries + 1 >= TRIES_MAX) {
       wants.remove(want);
@@ -75,16 +75,16 @@ final class FetchSchedule {
   }
 
   /** Delays a want. This does not count as a try, because no provider was asked. */
-  void postpone(Want want, long untilMillis) {
+  void postpone(DataRequest want, long untilMillis) {
     wants.computeIfPresent(
         want, (any, before) -> new PendingFetch(before.sinceMillis, before.tries, untilMillis));
   }
 
-  void soon(Want want, long nowMillis) {
+  void soon(DataRequest want, long nowMillis) {
     postpone(want, nowMillis + SOON_MILLIS);
   }
 
-  void met(Want want) {
+  void met(DataRequest want) {
     wants.remove(want);
   }
 

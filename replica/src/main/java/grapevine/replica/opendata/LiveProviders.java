@@ -1,6 +1,6 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param stop makes the current calls fail at once
  */
 public record LiveProviders(
-    ProviderMode mode,
+    OpenDataMode mode,
     List<ProviderSource> sources,
     Supplier<List<ProviderHealth>> health,
     Runnable stop) {

@@ -4,16 +4,16 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.AreaLoaded;
-import grapevine.ordering.places.ProviderFact.AreaWanted;
-import grapevine.ordering.places.ProviderFact.PostcodeResolved;
-import grapevine.ordering.places.ProviderFact.PostcodeWanted;
-import grapevine.ordering.places.ProviderFact.RatingsLoaded;
-import grapevine.ordering.places.ProviderFact.RatingsWanted;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
-import grapevine.ordering.places.ProviderFact.Want;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
+import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.ProviderSource.FetchResult;
 import grapevine.replica.provider.Coordinates;
@@ -60,8 +60,8 @@ public final class OpenDataSources {
   /** Fetches restaurants from the map, with their hygiene ratings if the agency answers. */
   public record RestaurantSource(Providers providers, LongSupplier nowMillis) implements ProviderSource {
     @Override
-    public boolean takes(Want want) {
-      return want instanceof AreaWanted;
+    public boolean takes(DataRequest want) {
+      return want instanceof AreaRequested;
     }
 
     @Override
@@ -70,8 +70,8 @@ public final class OpenDataSources {
     }
 
     @Override
-    public FetchResult fetch(Want want, ProviderWants known) {
-      AreaWanted wanted = (AreaWanted) want;
+    public FetchResult fetch(DataRequest want, OpenDataRequests known) {
+      AreaRequested wanted = (AreaRequested) want;
       ProviderResult<AreaRestaurants> map = providers.map().restaurants(wanted.tile());
       if (!(map instanceof Found<AreaRestaurants> found)) {
         return nothing(provider(), map);
@@ -92,8 +92,8 @@ public final class OpenDataSources {
   /** Fetches new hygiene ratings for known restaurants. Ratings change sooner than the map. */
   record HygieneRatingSource(Providers providers) implements ProviderSource {
     @Override
-    public boolean takes(Want want) {
-      return want instanceof RatingsWanted;
+    public boolean takes(DataRequest want) {
+      return want instanceof RatingsRequested;
     }
 
     @Override
@@ -102,8 +102,8 @@ public final class OpenDataSources {
     }
 
     @Override
-    public FetchResult fetch(Want want, ProviderWants known) {
-      Tile tile = ((RatingsWanted) want).tile();
+    public FetchResult fetch(DataRequest want, OpenDataRequests known) {
+      Tile tile = ((RatingsRequested) want).tile();
       ProviderResult<AreaHygieneRatings> hygiene = providers.hygiene().near(tile);
       return hygiene instanceof Found<AreaHygieneRatings> found
           // Read after the request, because the map may have brought new restaurants meanwhile.
@@ -118,8 +118,8 @@ public final class OpenDataSources {
    */
   public record PostcodeSource(Providers providers, LongSupplier nowMillis) implements ProviderSource {
     @Override
-    public boolean takes(Want want) {
-      return want instanceof PostcodeWanted;
+    public boolean takes(DataRequest want) {
+      return want instanceof PostcodeRequested;
     }
 
     @Override
@@ -128,8 +128,8 @@ public final class OpenDataSources {
     }
 
     @Override
-    public FetchResult fetch(Want want, ProviderWants known) {
-      Postcode postcode = ((PostcodeWanted) want).postcode();
+    public FetchResult fetch(DataRequest want, OpenDataRequests known) {
+      Postcode postcode = ((PostcodeRequested) want).postcode();
       ProviderResult<ResolvedPostcode> resolved = providers.postcodes().resolve(postcode);
       if (resolved instanceof Found<ResolvedPostcode> found) {
         List<String> addresses =
@@ -154,8 +154,8 @@ public final class OpenDataSources {
     }
   }
 
-  public static List<ProviderFact> area(
-      AreaWanted wanted,
+  public static List<OpenDataUpdate> area(
+      AreaRequested wanted,
       AreaRestaurants found,
       ProviderResult<AreaHygieneRatings> hygiene,
       Function<String, Optional<RestaurantFound>> known) {
@@ -173,7 +173,7 @@ public final class OpenDataSources {
       inspections = rated.value().inspections();
     }
     boolean isRated = hygiene instanceof Found;
-    List<ProviderFact> facts = new ArrayList<>();
+    List<OpenDataUpdate> facts = new ArrayList<>();
     List<String> ids = new ArrayList<>();
     List<OsmRestaurant> offered =
         found.restaurants().stream().filter(OsmRestaurant::takesOrders).toList();
@@ -192,10 +192,10 @@ public final class OpenDataSources {
   }
 
   /** Removes no rating: the agency returns only those within a mile, and the tile is larger. */
-  public static List<ProviderFact> ratings(
+  public static List<OpenDataUpdate> ratings(
       AreaHygieneRatings hygiene, List<String> ids, Function<String, Optional<RestaurantFound>> known) {
     warnIfTruncated(hygiene);
-    List<ProviderFact> facts = new ArrayList<>();
+    List<OpenDataUpdate> facts = new ArrayList<>();
     for (String id : ids) {
       Optional<RestaurantFound> before = known.apply(id);
       before

@@ -1,9 +1,9 @@
 package grapevine.replica.opendata;
 
 import grapevine.ordering.places.Attribution;
-import grapevine.ordering.places.ProviderFact.PostcodeWanted;
-import grapevine.ordering.places.ProviderFact.Want;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
@@ -28,8 +28,8 @@ final class PostcodeLookups implements ProviderSource, AutoCloseable {
   }
 
   @Override
-  public boolean takes(Want want) {
-    return want instanceof PostcodeWanted;
+  public boolean takes(DataRequest want) {
+    return want instanceof PostcodeRequested;
   }
 
   @Override
@@ -38,13 +38,13 @@ final class PostcodeLookups implements ProviderSource, AutoCloseable {
   }
 
   @Override
-  public boolean isOn(ProviderWants known) {
+  public boolean isOn(OpenDataRequests known) {
     isOn = known.isLookingUp();
     return isOn;
   }
 
   @Override
-  public FetchResult fetch(Want want, ProviderWants known) {
+  public FetchResult fetch(DataRequest want, OpenDataRequests known) {
     return open()
         .map(opened -> new OpenDataSources.PostcodeSource(opened, clock::millis).fetch(want, known))
         .orElse(FetchResult.NOTHING);

@@ -1,6 +1,6 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.replica.provider.ProviderSettings;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -52,11 +52,11 @@ public final class ProviderOptions {
         Optional.ofNullable(contact));
   }
 
-  private ProviderMode parsedMode() {
+  private OpenDataMode parsedMode() {
     return switch (mode) {
-      case "offline" -> ProviderMode.OFFLINE;
-      case "auto" -> ProviderMode.AUTO;
-      case "live" -> ProviderMode.LIVE;
+      case "offline" -> OpenDataMode.OFFLINE;
+      case "auto" -> OpenDataMode.AUTO;
+      case "live" -> OpenDataMode.LIVE;
       default ->
           throw new IllegalArgumentException(
               "--providers must be offline, auto or live, not '" + mode + "'");

@@ -1,16 +1,16 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.Want;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataRequests;
 import java.util.List;
 
 /** A source of open data. Tests use a stub. */
 public interface ProviderSource {
-  boolean takes(Want want);
+  boolean takes(DataRequest want);
 
   /** Whether it may be asked at the moment. */
-  default boolean isOn(ProviderWants known) {
+  default boolean isOn(OpenDataRequests known) {
     return true;
   }
 
@@ -22,7 +22,7 @@ public interface ProviderSource {
    *
    * @param known the facts that are already stored, which must not be lost
    */
-  FetchResult fetch(Want want, ProviderWants known);
+  FetchResult fetch(DataRequest want, OpenDataRequests known);
 
   /** A provider was asked too often, and the whole cluster must not ask it for this long. */
   record Backoff(String provider, long millis) {}
@@ -35,7 +35,7 @@ public interface ProviderSource {
    *     facts from another provider
    * @param again whether the provider was not asked at all, but can be in a moment
    */
-  record FetchResult(List<ProviderFact> facts, Backoff silence, boolean again) {
+  record FetchResult(List<OpenDataUpdate> facts, Backoff silence, boolean again) {
     static final FetchResult NOTHING = new FetchResult(List.of(), null, false);
     static final FetchResult NOT_ASKED = new FetchResult(List.of(), null, true);
 
@@ -43,7 +43,7 @@ public interface ProviderSource {
       facts = List.copyOf(facts);
     }
 
-    static FetchResult of(List<? extends ProviderFact> facts) {
+    static FetchResult of(List<? extends OpenDataUpdate> facts) {
       return new FetchResult(List.copyOf(facts), null, false);
     }
 

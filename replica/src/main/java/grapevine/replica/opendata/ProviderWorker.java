@@ -2,12 +2,12 @@ package grapevine.replica.opendata;
 
 import grapevine.common.Json;
 import grapevine.common.time.Scheduler;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.ProviderSilenced;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
-import grapevine.ordering.places.ProviderFact.Want;
-import grapevine.ordering.places.ProviderKeys;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataKeys;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -48,7 +48,7 @@ public final class ProviderWorker {
   private final PublishedCoreState view;
   private final Function<ReplicaReport, List<MemberId>> there;
   private final InternalUpdateSubmitter updates;
-  private final ProviderWants wants;
+  private final OpenDataRequests wants;
   private final BooleanSupplier isOpen;
   private final InstantSource clock;
   private final FetchSchedule schedule = new FetchSchedule();
@@ -63,7 +63,7 @@ public final class ProviderWorker {
       PublishedCoreState view,
       Function<ReplicaReport, List<MemberId>> there,
       InputQueue queue,
-      ProviderWants wants,
+      OpenDataRequests wants,
       BooleanSupplier isOpen,
       InstantSource clock) {
     this.source = source;
@@ -77,7 +77,7 @@ public final class ProviderWorker {
 
   public void start(Scheduler scheduler, JobWakeups wakeups) {
     wakeups.on(
-        ProviderKeys.WANTS,
+        OpenDataKeys.WANTS,
         scheduler.pace("provider-" + source.provider(), Duration.ZERO, this::look));
   }
 
@@ -97,7 +97,7 @@ public final class ProviderWorker {
       }
       boolean isAllRead = readWants();
       List<MemberId> members = there.apply(report);
-      Optional<Want> due = schedule.due(report.member(), members, clock.millis());
+      Optional<DataRequest> due = schedule.due(report.member(), members, clock.millis());
       if (due.isPresent()) {
         ask(due.get(), members.size());
       }
@@ -124,15 +124,15 @@ public final class ProviderWorker {
     return position >= newest;
   }
 
-  private void note(List<Want> read, long now) {
-    for (Want want : read) {
+  private void note(List<DataRequest> read, long now) {
+    for (DataRequest want : read) {
       if (source.takes(want)) {
         schedule.add(want, now);
       }
     }
   }
 
-  private void ask(Want want, int members) throws InterruptedException {
+  private void ask(DataRequest want, int members) throws InterruptedException {
     long silentUntil = wants.silencedUntil(source.provider());
     if (wants.isMet(want, clock.millis())) {
       schedule.met(want);
@@ -143,7 +143,7 @@ public final class ProviderWorker {
     }
   }
 
-  private void take(Want want, FetchResult fetched, int members) throws InterruptedException {
+  private void take(DataRequest want, FetchResult fetched, int members) throws InterruptedException {
     long now = clock.millis();
     if (fetched.silence() != null) {
       silence(fetched.silence(), now);
@@ -159,18 +159,18 @@ public final class ProviderWorker {
 
   private void silence(Backoff silence, long now) throws InterruptedException {
     LOG.warn("{} is rate limiting this cluster: pausing requests for {} ms", silence.provider(), silence.millis());
-    make(new ProviderSilenced(silence.provider(), now + silence.millis()), Token.EMPTY);
+    make(new ProviderRateLimited(silence.provider(), now + silence.millis()), Token.EMPTY);
   }
 
   /**
    * Submits the facts in order, each depending on the one before. Returns whether all were
    * accepted.
    */
-  private boolean makeAll(List<ProviderFact> facts) throws InterruptedException {
+  private boolean makeAll(List<OpenDataUpdate> facts) throws InterruptedException {
     Token before = Token.EMPTY;
     int level = wants.level();
-    for (ProviderFact fetched : facts) {
-      ProviderFact fact = fetched.forLevel(level);
+    for (OpenDataUpdate fetched : facts) {
+      OpenDataUpdate fact = fetched.forLevel(level);
       if (isKnown(fact)) {
         continue;
       }
@@ -185,12 +185,12 @@ public final class ProviderWorker {
   }
 
   /** Whether the same fact is stored already. Most restaurants do not change within a week. */
-  private boolean isKnown(ProviderFact fact) {
+  private boolean isKnown(OpenDataUpdate fact) {
     return fact instanceof RestaurantFound found
         && wants.restaurant(found.restaurantId()).filter(found::isSameAs).isPresent();
   }
 
-  private Optional<UpdateReply> make(ProviderFact fact, Token prev) throws InterruptedException {
+  private Optional<UpdateReply> make(OpenDataUpdate fact, Token prev) throws InterruptedException {
     CallId callId = fact.callId().toCallId();
     long lamport = Math.max(wants.lamport(), prev.lamport() + 1);
     Token stamped = new Token(prev.vector(), prev.pending(), lamport - 1);

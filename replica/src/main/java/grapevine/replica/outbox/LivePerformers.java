@@ -5,13 +5,13 @@ import grapevine.common.tls.VapidKey;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
-import grapevine.ordering.outbox.Performer;
-import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
-import grapevine.ordering.telling.WhenKnown;
+import grapevine.ordering.notifications.DeferringPerformer;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps each kind of outbox action, such as a webhook or an e-mail, to the class that performs it in production. {@link grapevine.ordering.Causes} lists what triggers the actions.
+ * Maps each kind of outbox action, such as a webhook or an e-mail, to the class that performs it in production. {@link grapevine.ordering.OutboxTriggers} lists what triggers the actions.
  */
 public final class LivePerformers {
   private LivePerformers() {}
@@ -30,23 +30,23 @@ public final class LivePerformers {
   /**
    * @param payments empty if this replica manager has no key. Those that have one take its turns
    */
-  public static Performers of(
+  public static ActionPerformers of(
       Optional<PaymentProvider> payments,
       MailSender mail,
       ReplicaConfiguration configuration,
       SsrfSafeHttpClient client) {
     ClusterKey key = configuration.clusterKey();
-    Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
+    Map<Task.Kind, ActionPerformer> all = new EnumMap<>(Task.Kind.class);
     payments.ifPresent(
         provider -> {
           all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider));
           all.put(Task.Kind.RECONCILIATION, new Reconciler(provider));
         });
     all.put(Task.Kind.WEBHOOK, new WebhookPerformer(new WebhookSecrets(key), client));
-    all.put(Task.Kind.PUSH, new WhenKnown(new PushPerformer(new VapidKey(key), client)));
+    all.put(Task.Kind.PUSH, new DeferringPerformer(new PushPerformer(new VapidKey(key), client)));
     all.put(
         Task.Kind.MAIL,
-        new WhenKnown(new MailPerformer(mail, new MailKeys(key), configuration.showsDemo())));
-    return new Performers(all);
+        new DeferringPerformer(new MailPerformer(mail, new MailKeys(key), configuration.showsDemo())));
+    return new ActionPerformers(all);
   }
 }

@@ -2,9 +2,9 @@ package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.ordering.Causes;
+import grapevine.ordering.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Outbox;
 import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;
@@ -38,7 +38,7 @@ public final class OutboxJob {
 
   private final Supplier<List<MemberId>> there;
   private final InternalUpdateSubmitter updates;
-  private final CommittedStates states;
+  private final CommittedStateSource states;
   private final PerformerThreads performers;
   private final OutboxMetrics metrics;
   private final HostClock clock;
@@ -60,7 +60,7 @@ public final class OutboxJob {
       MemberId me,
       Supplier<List<MemberId>> there,
       InputQueue queue,
-      CommittedStates states,
+      CommittedStateSource states,
       PerformerThreads performers,
       OutboxMetrics metrics,
       HostClock clock) {
@@ -72,7 +72,7 @@ public final class OutboxJob {
     this.clock = clock;
     this.outbox =
         new Outbox(me, new SecureRandom().nextLong(), performers.kinds(), OutboxSettings.STANDARD);
-    this.reader = new OutboxReader(outbox, Causes.ALL);
+    this.reader = new OutboxReader(outbox, OutboxTriggers.ALL);
     this.measuredAtNanos = clock.nanos();
     this.nextLookNanos = clock.nanos();
   }

@@ -11,13 +11,13 @@ import java.util.Map;
 
 /** The metrics of this replica manager's outbox. {@code docs/metrics.md} explains each metric. */
 public final class OutboxMetrics {
-  private final Map<Task.Kind, Map<Attempt.Ending, Counter>> tries = new EnumMap<>(Task.Kind.class);
+  private final Map<Task.Kind, Map<Attempt.Outcome, Counter>> tries = new EnumMap<>(Task.Kind.class);
   private volatile long overdueMillis;
 
   public OutboxMetrics(ProcessMetrics metrics) {
     for (Task.Kind kind : Task.Kind.values()) {
-      Map<Attempt.Ending, Counter> ofKind = new EnumMap<>(Attempt.Ending.class);
-      for (Attempt.Ending ending : Attempt.Ending.values()) {
+      Map<Attempt.Outcome, Counter> ofKind = new EnumMap<>(Attempt.Outcome.class);
+      for (Attempt.Outcome ending : Attempt.Outcome.values()) {
         ofKind.put(
             ending,
             metrics.counter(

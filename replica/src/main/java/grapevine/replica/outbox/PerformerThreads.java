@@ -1,12 +1,12 @@
 package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Task;
 import java.util.Queue;
 import java.util.Set;
@@ -25,9 +25,9 @@ public final class PerformerThreads implements AutoCloseable {
   private static final long IDLE_SECONDS = 30;
   private static final long CLOSE_SECONDS_MAX = 2;
 
-  private final Performers performers;
-  private final CommittedStates ofPayments;
-  private final CommittedStates ofOthers;
+  private final ActionPerformers performers;
+  private final CommittedStateSource ofPayments;
+  private final CommittedStateSource ofOthers;
   private final HostClock clock;
   private final ExecutorService threads;
   private final Queue<OutboxInput.Performed> performed = new ConcurrentLinkedQueue<>();
@@ -36,7 +36,7 @@ public final class PerformerThreads implements AutoCloseable {
    * @param readers opens one each time; they are closed with this
    */
   public PerformerThreads(
-      String process, Performers performers, Supplier<CommittedStates> readers, HostClock clock) {
+      String process, ActionPerformers performers, Supplier<CommittedStateSource> readers, HostClock clock) {
     this.performers = performers;
     this.ofPayments = new SynchronizedReader(readers.get());
     this.ofOthers = new SynchronizedReader(readers.get());
@@ -74,9 +74,9 @@ public final class PerformerThreads implements AutoCloseable {
   }
 
   private void perform(Action action, Runnable whenEnded) {
-    CommittedStates states = action.task().kind() == Task.Kind.PAYMENT ? ofPayments : ofOthers;
+    CommittedStateSource states = action.task().kind() == Task.Kind.PAYMENT ? ofPayments : ofOthers;
     // It reports even after an Error. Otherwise the action would keep its place for ever.
-    Attempt attempt = Performers.broken(action, clock.millis());
+    Attempt attempt = ActionPerformers.broken(action, clock.millis());
     try {
       attempt = performers.perform(action, states, clock.millis());
     } finally {
@@ -99,7 +99,7 @@ public final class PerformerThreads implements AutoCloseable {
     }
   }
 
-  private record SynchronizedReader(CommittedStates reader) implements CommittedStates {
+  private record SynchronizedReader(CommittedStateSource reader) implements CommittedStateSource {
     @Override
     public synchronized <T> T newest(Reading<T> reading) {
       return reader.newest(reading);

@@ -4,7 +4,7 @@ import grapevine.common.Json;
 import grapevine.database.QueryReader;
 import grapevine.ordering.Answer;
 import grapevine.ordering.shops.SetDishPhoto;
-import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopBranding;
 import grapevine.ordering.shops.ShopOperations;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.state.OperationRow;
@@ -24,7 +24,7 @@ record PhotoReferenceScan(QueryReader reader) implements AutoCloseable {
       return List.of();
     }
     return Stream.concat(
-            row.as(SetLook.class).stream().flatMap(look -> Stream.of(look.logo(), look.cover())),
+            row.as(SetShopBranding.class).stream().flatMap(look -> Stream.of(look.logo(), look.cover())),
             row.as(SetDishPhoto.class).stream().map(SetDishPhoto::photo))
         .filter(Objects::nonNull)
         .toList();

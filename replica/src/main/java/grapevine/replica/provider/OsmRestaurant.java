@@ -1,7 +1,7 @@
 package grapevine.replica.provider;
 
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,12 +40,12 @@ public record OsmRestaurant(
   }
 
   /** Empty if the restaurant offers both services, or if the map does not say. */
-  public Optional<Service> only() {
+  public Optional<FulfilmentType> only() {
     if (delivery == Availability.NO) {
-      return Optional.of(Service.COLLECTION);
+      return Optional.of(FulfilmentType.COLLECTION);
     }
     return takeaway == Availability.NO || delivery == Availability.ONLY
-        ? Optional.of(Service.DELIVERY)
+        ? Optional.of(FulfilmentType.DELIVERY)
         : Optional.empty();
   }
 

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param mayLookUp whether the cluster's settings can switch on the lookup of postcodes
  */
 public record ProviderSettings(
-    ProviderMode mode,
+    OpenDataMode mode,
     URI postcodes,
     URI overpass,
     URI fsa,
@@ -30,7 +30,7 @@ public record ProviderSettings(
    */
   public static final ProviderSettings OFFLINE =
       new ProviderSettings(
-          ProviderMode.OFFLINE,
+          OpenDataMode.OFFLINE,
           URI.create(POSTCODES_URL),
           URI.create(OVERPASS_URL),
           URI.create(FSA_URL),
@@ -51,12 +51,12 @@ public record ProviderSettings(
   }
 
   public ProviderSettings(
-      ProviderMode mode, URI postcodes, URI overpass, URI fsa, Optional<String> contact) {
+      OpenDataMode mode, URI postcodes, URI overpass, URI fsa, Optional<String> contact) {
     this(mode, postcodes, overpass, fsa, contact, true);
   }
 
   public ProviderSettings forPostcodesOnly() {
-    return new ProviderSettings(ProviderMode.POSTCODES, postcodes, overpass, fsa, contact);
+    return new ProviderSettings(OpenDataMode.POSTCODES, postcodes, overpass, fsa, contact);
   }
 
   /** Parses an option's text. If that fails, the exception's message names the option. */

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import java.time.Clock;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Providers implements AutoCloseable {
   Providers(ProviderSettings settings, Clock clock, Sleeper pause, UnaryOperator<ProviderLimits> adjustment) {
     http = client(settings.mode());
     for (ProviderId provider : ProviderId.values()) {
-      ProviderMode mode = settings.mode();
+      OpenDataMode mode = settings.mode();
       boolean isAsked = provider == ProviderId.POSTCODES_IO ? mode.asksForPostcodes() : mode.asks();
       ProviderLimits limits = adjustment.apply(ProviderLimits.of(provider));
       lines.put(
@@ -45,14 +45,14 @@ public final class Providers implements AutoCloseable {
     hygiene = new HygieneRatingsClient(lines.get(ProviderId.FSA), HttpUrl.get(settings.fsa()), clock);
   }
 
-  private static OkHttpClient client(ProviderMode mode) {
+  private static OkHttpClient client(OpenDataMode mode) {
     OkHttpClient.Builder client =
         new OkHttpClient.Builder()
             .followRedirects(false)
             .followSslRedirects(false)
             // OkHttp would repeat requests without regard to the limits.
             .retryOnConnectionFailure(false);
-    if (mode == ProviderMode.OFFLINE) {
+    if (mode == OpenDataMode.OFFLINE) {
       // Nothing is sent. With TLS, the start would wait until the system's certificates are read.
       client.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
     }

@@ -2,12 +2,12 @@ package grapevine.replica.push;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.notifications.NotificationType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -32,16 +32,16 @@ record PushMessage(String title, String body, String path, String tag, String ap
   /** Of a name or a reason. A lock screen shows no more, and a message may have 3,993 bytes. */
   private static final int TYPED_MAX = 120;
 
-  static PushMessage of(Occasion told, Order order, long nowMillis) {
+  static PushMessage of(NotificationType told, Order order, long nowMillis) {
     // Only the first refusal is told, and another one may have won since.
-    Occasion occasion =
+    NotificationType occasion =
         OrderStatus.namesLost(told.name()) && OrderStatus.namesLost(order.status())
-            ? Occasion.valueOf(order.status())
+            ? NotificationType.valueOf(order.status())
             : told;
     String app =
-        occasion == Occasion.NEW_ORDER
+        occasion == NotificationType.NEW_ORDER
             ? "kitchen"
-            : occasion == Occasion.OFFER ? "courier" : "customer";
+            : occasion == NotificationType.OFFER ? "courier" : "customer";
     String path =
         switch (occasion) {
           case NEW_ORDER ->
@@ -50,14 +50,14 @@ record PushMessage(String title, String body, String path, String tag, String ap
           default -> "/#/order/" + order.id();
         };
     // The next step must not replace the news that dishes are missing.
-    String about = (occasion == Occasion.SHORTENED ? occasion : app) + " " + order.id();
+    String about = (occasion == NotificationType.SHORTENED ? occasion : app) + " " + order.id();
     String tag = Hash128.ofText("grapevine/push-tag/1", about).hex();
     return new PushMessage(
         title(occasion, order), body(occasion, order, nowMillis), path, tag, app);
   }
 
-  private static String title(Occasion occasion, Order order) {
-    boolean isDelivery = order.service() == Service.DELIVERY;
+  private static String title(NotificationType occasion, Order order) {
+    boolean isDelivery = order.service() == FulfilmentType.DELIVERY;
     return switch (occasion) {
       case PLACED -> "Your order is placed";
       case ACCEPTED -> "Your order is accepted";
@@ -80,7 +80,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
     };
   }
 
-  private static String body(Occasion occasion, Order order, long nowMillis) {
+  private static String body(NotificationType occasion, Order order, long nowMillis) {
     String restaurant = cut(order.restaurantName());
     String which = "Order " + OrderNumber.of(order.id()) + " at " + restaurant + ".";
     return switch (occasion) {
@@ -92,7 +92,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
       case DELAYED -> which + expected(order, nowMillis) + reason(occasion, order);
       case REJECTED, CANCELLED, DELIVERY_FAILED, SHORTENED -> which + reason(occasion, order);
       case NEW_ORDER ->
-          (order.service() == Service.DELIVERY ? "Delivery from " : "Collection at ")
+          (order.service() == FulfilmentType.DELIVERY ? "Delivery from " : "Collection at ")
               + restaurant
               + (order.wantedAt() == null ? "" : ", for " + when(order.wantedAt(), nowMillis))
               + ". Tap to open it.";
@@ -102,8 +102,8 @@ record PushMessage(String title, String body, String path, String tag, String ap
 
   /** As on the order's page: no time of arrival where the length of the way is not known. */
   private static String expected(Order order, long nowMillis) {
-    Arrival arrival = order.arrival();
-    boolean isDelivery = order.service() == Service.DELIVERY;
+    ArrivalEstimate arrival = order.arrival();
+    boolean isDelivery = order.service() == FulfilmentType.DELIVERY;
     boolean isWaiting = !isDelivery && order.status().equals(OrderStatus.READY.publicName());
     if (arrival == null || isWaiting || Boolean.TRUE.equals(arrival.travelUnknown())) {
       return "";
@@ -115,7 +115,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
         + ".";
   }
 
-  private static String reason(Occasion occasion, Order order) {
+  private static String reason(NotificationType occasion, Order order) {
     return order.events().stream()
         .filter(event -> event.status().equals(occasion.name()))
         .reduce((older, newer) -> newer)

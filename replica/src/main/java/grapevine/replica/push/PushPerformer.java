@@ -4,16 +4,16 @@ import com.interaso.webpush.VapidKeys;
 import com.interaso.webpush.WebPush;
 import grapevine.common.Json;
 import grapevine.common.tls.VapidKey;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.telling.Occasion;
-import grapevine.ordering.telling.Telling;
-import grapevine.ordering.telling.TellingReader;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.notifications.NotificationReader;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.provider.RetryAfter;
@@ -30,7 +30,7 @@ import okhttp3.RequestBody;
 /**
  * Makes one attempt to send a push notification. Push URLs come from users, so each request passes the same address checks as a webhook. The note on each attempt is stored, so it never contains the push URL.
  */
-public final class PushPerformer implements Performer {
+public final class PushPerformer implements ActionPerformer {
   /** The waits between the tries. News of food is soon worthless. */
   static final List<Duration> WAITS = Stream.of(2, 10, 30, 120).map(Duration::ofSeconds).toList();
 
@@ -50,11 +50,11 @@ public final class PushPerformer implements Performer {
   }
 
   /** What one state says about a message. */
-  private record PreparedPush(TellingReader.Push push, List<String> exceptions, String contact) {}
+  private record PreparedPush(NotificationReader.Push push, List<String> exceptions, String contact) {}
 
   @Override
-  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
-    Telling telling = Telling.in(action.task());
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
+    Notification telling = Notification.in(action.task());
     long beginMillis = Math.max(telling.atMillis(), action.wantedAtMillis());
     long lifeMillis = life(telling.occasion()).toMillis();
     long leftMillis = Math.min(lifeMillis, beginMillis + lifeMillis - nowMillis);
@@ -68,7 +68,7 @@ public final class PushPerformer implements Performer {
   }
 
   /** How long a message is worth waiting for a phone that is switched off. */
-  private static Duration life(Occasion occasion) {
+  private static Duration life(NotificationType occasion) {
     return switch (occasion) {
       case OFFER -> Duration.ofMinutes(5);
       case NEW_ORDER, PLACED, PREPARING, COMPLETED -> Duration.ofMinutes(15);
@@ -79,17 +79,17 @@ public final class PushPerformer implements Performer {
   }
 
   /** A sleeping phone gets only urgent messages at once. */
-  private static WebPush.Urgency urgency(Occasion occasion) {
+  private static WebPush.Urgency urgency(NotificationType occasion) {
     return switch (occasion) {
       case PLACED, PREPARING, COMPLETED -> WebPush.Urgency.Normal;
       default -> WebPush.Urgency.High;
     };
   }
 
-  private static Optional<PreparedPush> read(Telling telling, CommittedState state)
+  private static Optional<PreparedPush> read(Notification telling, CommittedState state)
       throws CommittedState.Outdated {
-    TellingReader reader = TellingReader.of(state);
-    Optional<TellingReader.Push> push = reader.push(telling);
+    NotificationReader reader = NotificationReader.of(state);
+    Optional<NotificationReader.Push> push = reader.push(telling);
     if (push.isEmpty()) {
       return Optional.empty();
     }
@@ -99,7 +99,7 @@ public final class PushPerformer implements Performer {
   }
 
   private Attempt send(Action action, PreparedPush letter, long leftMillis, long nowMillis) {
-    Occasion occasion = Telling.in(action.task()).occasion();
+    NotificationType occasion = Notification.in(action.task()).occasion();
     PushSubscription to = letter.push.to().push();
     PushMessage message = PushMessage.of(occasion, letter.push.order(), nowMillis);
     WebPush sender = new WebPush(letter.contact, new VapidKeys(key.publicKey(), key.privateKey()));

@@ -1,9 +1,9 @@
 package grapevine.replica.reservation;
 
 import grapevine.common.time.Scheduler;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.Adjustments;
+import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.InternalUpdateSubmitter;
@@ -25,16 +25,16 @@ public final class ReservationAdjustmentJob {
 
   private final PublishedCoreState view;
   private final InternalUpdateSubmitter updates;
-  private final Adjustments adjustments;
+  private final ReservationAdjustments adjustments;
 
-  public ReservationAdjustmentJob(PublishedCoreState view, InputQueue queue, Adjustments adjustments) {
+  public ReservationAdjustmentJob(PublishedCoreState view, InputQueue queue, ReservationAdjustments adjustments) {
     this.view = view;
     this.updates = new InternalUpdateSubmitter(queue);
     this.adjustments = adjustments;
   }
 
   public void start(Scheduler scheduler, JobWakeups wakeups) {
-    wakeups.on(Subjects.ofAdjustments(), scheduler.pace("reservations", Duration.ZERO, this::look));
+    wakeups.on(IndexKeys.ofAdjustments(), scheduler.pace("reservations", Duration.ZERO, this::look));
   }
 
   private Duration look() throws InterruptedException {

@@ -3,15 +3,15 @@ package grapevine.replica.webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import grapevine.common.Json;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.webhooks.EventType;
-import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;
@@ -31,7 +31,7 @@ import okhttp3.MediaType;
 import okhttp3.RequestBody;
 
 /** Makes one attempt to deliver a webhook, following the Standard Webhooks specification. */
-public final class WebhookPerformer implements Performer {
+public final class WebhookPerformer implements ActionPerformer {
   /** The waits between the tries. Together they are three days. */
   static final List<Duration> WAITS =
       Stream.of("5S", "1M", "5M", "15M", "1H", "3H", "8H", "12H", "24H", "24H")
@@ -62,7 +62,7 @@ public final class WebhookPerformer implements Performer {
   }
 
   @Override
-  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
     long admittedAtMillis =
         isAlwaysTried(action) ? nowMillis : silent.admit(action.task().receiver(), nowMillis);
     PreparedRequest letter = states.newest(state -> read(action, admittedAtMillis, state, nowMillis));
@@ -147,7 +147,7 @@ public final class WebhookPerformer implements Performer {
     }
     if (answer.status() == GONE) {
       return Attempt.givenUp(note + " That has switched the webhook off.")
-          .finding(new SwitchWebhook(webhookId, Webhook.State.OFF));
+          .finding(new SetWebhookState(webhookId, Webhook.State.OFF));
     }
     return switch (answer.status() / 100) {
       case 2 -> Attempt.done(note);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -126,7 +126,7 @@ class OrderExpiryScanTest {
   @Test
   void an_order_for_later_expires_ten_minutes_after_it_was_due() {
     long due = NOW + TimeUnit.DAYS.toMillis(13);
-    String party = place("party", NOW, new Timing(20, 0, due + 2 * AGE, due));
+    String party = place("party", NOW, new OrderTiming(20, 0, due + 2 * AGE, due));
     place("usual", NOW + 1);
     OrderExpiryScan begun = new OrderExpiryScan(orders, true);
     assertThat(expiredBy(begun, MEMBERS.get(0), NOW + 2 * AGE)).hasSize(1).doesNotContain(party);
@@ -191,9 +191,9 @@ class OrderExpiryScanTest {
     return place(key, placedAtMillis, null);
   }
 
-  private String place(String key, long placedAtMillis, Timing timing) {
-    Hash128 hash = CanonicalHash.callId("g-ann", key);
-    String orderId = CanonicalHash.orderId(hash);
+  private String place(String key, long placedAtMillis, OrderTiming timing) {
+    Hash128 hash = DerivedIds.callId("g-ann", key);
+    String orderId = DerivedIds.orderId(hash);
     QuotedLine line = new QuotedLine("i1", "Soup", 1, 500, 500, List.of());
     execute(
         hash,
@@ -204,7 +204,7 @@ class OrderExpiryScanTest {
             placedAtMillis,
             "r1",
             "Soup Kitchen",
-            Service.COLLECTION,
+            FulfilmentType.COLLECTION,
             null,
             List.of(line),
             500,
@@ -229,7 +229,7 @@ class OrderExpiryScanTest {
 
   private void answer(String orderId, OrderCommandKind kind) {
     execute(
-        CanonicalHash.callId("a-owner", orderId),
+        DerivedIds.callId("a-owner", orderId),
         new OrderCommand(orderId, "g-ann", Actor.RESTAURANT, kind, null, NOW + 1));
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import grapevine.ordering.mail.Mail;
-import grapevine.ordering.mail.MailSender.Ending;
+import grapevine.ordering.mail.MailSender.Status;
 import grapevine.ordering.mail.MailSender.Outcome;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -71,7 +71,7 @@ class SmtpSenderTest {
   void a_wrong_password_is_named_and_not_quoted() {
     Outcome outcome = send("smtp+plain", start("smtp"), "wrong horse");
 
-    assertThat(outcome.ending()).isEqualTo(Ending.REFUSED);
+    assertThat(outcome.ending()).isEqualTo(Status.REFUSED);
     assertThat(outcome.note()).contains("refused the login", "535").doesNotContain("horse");
   }
 
@@ -92,19 +92,19 @@ class SmtpSenderTest {
     Outcome later = answeredWith("RCPT", "451 4.7.1 <ann@example.org>: greylisted", PATIENCE);
     Outcome never = answeredWith("RCPT", "550 5.1.1 Ann is unknown here", PATIENCE);
 
-    assertThat(later.ending()).isEqualTo(Ending.NOT_NOW);
+    assertThat(later.ending()).isEqualTo(Status.NOT_NOW);
     assertThat(later.note()).endsWith("451 4.7.1 (address) greylisted");
-    assertThat(never.ending()).isEqualTo(Ending.NO_MAILBOX);
+    assertThat(never.ending()).isEqualTo(Status.NO_MAILBOX);
     assertThat(never.note()).endsWith("550 5.1.1 (address) is unknown here");
     assertThat(answeredWith("MAIL", "553 not your address", PATIENCE).ending())
-        .isEqualTo(Ending.REFUSED);
+        .isEqualTo(Status.REFUSED);
   }
 
   @Test
   void a_try_ends_although_the_server_never_finishes_its_answer() throws Exception {
     Outcome outcome = answeredWith("RCPT", "250-one moment", Duration.ofMillis(300));
 
-    assertThat(outcome.ending()).isEqualTo(Ending.NOT_NOW);
+    assertThat(outcome.ending()).isEqualTo(Status.NOT_NOW);
     assertThat(outcome.note()).endsWith("did not answer in time.");
   }
 

@@ -8,17 +8,17 @@ import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureTurns;
-import grapevine.ordering.erasure.Forgotten;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.erasure.ResubmissionFilter;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.reviews.AnswerReview;
-import grapevine.ordering.state.Blanks;
+import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -45,12 +45,12 @@ class ForgottenTest {
   private static final MemberId RETIRED = new MemberId("rm3", 3);
 
   private final StateInMemory state = new StateInMemory();
-  private final Forgotten forgotten = new Forgotten();
+  private final ResubmissionFilter forgotten = new ResubmissionFilter();
   private int erasures;
 
   @Test
   void what_a_guest_did_after_an_erasure_that_was_complete_before_the_retirement_stays() {
-    erase(Scope.ofGuest(GUEST));
+    erase(ErasureScope.ofGuest(GUEST));
     state.retire(RETIRED);
 
     assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isTrue();
@@ -59,7 +59,7 @@ class ForgottenTest {
   /** Such an erasure waits for the member's purge, and completes by its retirement. */
   @Test
   void it_also_stays_if_the_erasure_was_only_purging_by_then() {
-    String id = eraseUpTo(Erasure.Stage.PURGING, Scope.ofGuest(GUEST));
+    String id = eraseUpTo(Erasure.Stage.PURGING, ErasureScope.ofGuest(GUEST));
     state.retire(RETIRED);
     advance(id);
 
@@ -69,7 +69,7 @@ class ForgottenTest {
   @Test
   void a_guest_is_left_out_whatever_the_clocks_say() {
     state.retire(RETIRED);
-    erase(Scope.ofGuest(GUEST));
+    erase(ErasureScope.ofGuest(GUEST));
 
     assertThat(isKept(OTHER, MARKED.order(OTHER, GUEST, ERASED_AT + 1))).isFalse();
     assertThat(isKept(OTHER, MARKED.order(OTHER, "guest-2", BEFORE))).isTrue();
@@ -79,7 +79,7 @@ class ForgottenTest {
 
   @Test
   void what_others_said_about_a_blanked_order_goes_before_that_order_is_executed() {
-    erase(Scope.ofGuest(GUEST));
+    erase(ErasureScope.ofGuest(GUEST));
     assertThat(isKept(OTHER, MARKED.message(ORDER, "kitchen"))).isTrue();
 
     assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
@@ -93,7 +93,7 @@ class ForgottenTest {
   void an_account_takes_along_its_guest_and_the_messages_to_it() {
     String account = PersonalData.accountId(ACCOUNT);
     state.force(ACCOUNT, MARKED.account(ACCOUNT, GUEST));
-    erase(Scope.ofAccount(account));
+    erase(ErasureScope.ofAccount(account));
 
     assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
     assertThat(isKept(OTHER, messageTo(account))).isFalse();
@@ -103,7 +103,7 @@ class ForgottenTest {
   @Test
   void a_guest_does_not_take_along_what_its_account_did() {
     state.force(ACCOUNT, MARKED.account(ACCOUNT, GUEST));
-    erase(Scope.ofGuest(GUEST));
+    erase(ErasureScope.ofGuest(GUEST));
 
     assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE, true))).isTrue();
     assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE, null))).isFalse();
@@ -111,8 +111,8 @@ class ForgottenTest {
 
   @Test
   void an_erasure_that_has_not_gathered_yet_hides_no_earlier_one() {
-    erase(Scope.ofGuest(GUEST));
-    state.force(new AskErasure("again", Scope.ofGuest(GUEST), ERASED_AT));
+    erase(ErasureScope.ofGuest(GUEST));
+    state.force(new RequestErasure("again", ErasureScope.ofGuest(GUEST), ERASED_AT));
 
     assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
   }
@@ -121,8 +121,8 @@ class ForgottenTest {
   void retention_and_named_orders_count_too() {
     state.apply(ORDER, MARKED.order(ORDER, GUEST, BEFORE));
     assertThat(isKept(OTHER, MARKED.message(ORDER, GUEST))).isTrue();
-    erase(Scope.ofOrders(List.of(PersonalData.orderId(ORDER))));
-    erase(Scope.before(BEFORE - 10));
+    erase(ErasureScope.ofOrders(List.of(PersonalData.orderId(ORDER))));
+    erase(ErasureScope.before(BEFORE - 10));
 
     assertThat(isKept(OTHER, MARKED.message(ORDER, GUEST))).isFalse();
     assertThat(isKept(OTHER, MARKED.order(OTHER, GUEST, BEFORE - 10))).isTrue();
@@ -132,8 +132,8 @@ class ForgottenTest {
   private static PostMessage messageTo(String account) {
     return new PostMessage(
         ThreadKind.DIRECT,
-        Threads.between("friend", account),
-        Threads.inboxOf(account),
+        ThreadNames.between("friend", account),
+        ThreadNames.inboxOf(account),
         null,
         new Author("friend", "friend", "A friend"),
         Role.CUSTOMER,
@@ -141,13 +141,13 @@ class ForgottenTest {
         BEFORE);
   }
 
-  private void erase(Scope scope) {
+  private void erase(ErasureScope scope) {
     eraseUpTo(Erasure.Stage.COMPLETE, scope);
   }
 
-  private String eraseUpTo(Erasure.Stage last, Scope scope) {
+  private String eraseUpTo(Erasure.Stage last, ErasureScope scope) {
     String id = "erasure-" + ++erasures;
-    state.force(new AskErasure(id, scope, ERASED_AT));
+    state.force(new RequestErasure(id, scope, ERASED_AT));
     Stream.of(Erasure.Stage.values())
         .takeWhile(stage -> stage != last)
         .forEach(stage -> advance(id));
@@ -155,7 +155,7 @@ class ForgottenTest {
   }
 
   private void advance(String id) {
-    long turn = state.newest(now -> ErasureTurns.in(now::fact)).turn();
+    long turn = state.newest(now -> ErasureProgress.in(now::fact)).turn();
     state.force(new AdvanceErasure(id, turn, ERASED_AT));
   }
 
@@ -164,7 +164,7 @@ class ForgottenTest {
     LogRecord record = new LogRecord(new Dot(RETIRED, 1), update);
     Update sent = state.newest(now -> forgotten.toResubmit(record, now));
     if (!sent.equals(update)) {
-      assertThat(sent).isEqualTo(Blanks.of(update, IndexEntry.of(record).kind()));
+      assertThat(sent).isEqualTo(Redaction.of(update, IndexEntry.of(record).kind()));
     }
     return sent.equals(update);
   }

@@ -3,8 +3,8 @@ package grapevine.replica.opendata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.RendezvousRanking;
-import grapevine.ordering.places.ProviderFact.AreaWanted;
-import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.places.Tile;
 import grapevine.protocol.MemberId;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class FetchScheduleTest {
   private static final long NOW = 1_700_000_000_000L;
   private static final long GRACE = FetchSchedule.GRACE_MILLIS;
-  private static final Want WANT = new AreaWanted(Tile.at(54.767, -1.573), NOW);
+  private static final DataRequest WANT = new AreaRequested(Tile.at(54.767, -1.573), NOW);
   private static final List<MemberId> THERE =
       new RendezvousRanking("grapevine/provider/1", FetchSchedule.GRACE_MILLIS)
           .ranked(
@@ -72,10 +72,10 @@ class FetchScheduleTest {
 
   @Test
   void there_is_a_bound_to_what_is_remembered_and_for_how_long() {
-    schedule.add(new AreaWanted(Tile.at(0, 0), NOW - FetchSchedule.AGE_MILLIS_MAX), NOW);
+    schedule.add(new AreaRequested(Tile.at(0, 0), NOW - FetchSchedule.AGE_MILLIS_MAX), NOW);
     assertThat(schedule.size()).isZero();
     for (int i = 0; i < FetchSchedule.WANTS_MAX + 10; i++) {
-      schedule.add(new AreaWanted(new Tile(i, 0), NOW), NOW);
+      schedule.add(new AreaRequested(new Tile(i, 0), NOW), NOW);
     }
     assertThat(schedule.size()).isEqualTo(FetchSchedule.WANTS_MAX);
     assertThat(schedule.due(FIRST, THERE, NOW + FetchSchedule.AGE_MILLIS_MAX)).isEmpty();

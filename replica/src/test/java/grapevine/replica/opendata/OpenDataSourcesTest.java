@@ -2,7 +2,7 @@ package grapevine.replica.opendata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.places.ProviderFact.AreaWanted;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.provider.AreaHygieneRatings;
 import grapevine.replica.provider.AreaRestaurants;
@@ -53,7 +53,7 @@ class OpenDataSourcesTest {
 
   private static void load(AreaRestaurants restaurants, AreaHygieneRatings ratings) {
     OpenDataSources.area(
-        AreaWanted.now(TILE, NOW), restaurants, new Found<>(ratings), id -> Optional.empty());
+        AreaRequested.now(TILE, NOW), restaurants, new Found<>(ratings), id -> Optional.empty());
   }
 
   private static void refresh(AreaHygieneRatings ratings) {

@@ -9,13 +9,13 @@ import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderFact;
-import grapevine.ordering.places.ProviderFact.AreaLoaded;
-import grapevine.ordering.places.ProviderFact.AreaWanted;
-import grapevine.ordering.places.ProviderFact.RestaurantFound;
-import grapevine.ordering.places.ProviderFact.Want;
-import grapevine.ordering.places.ProviderMode;
-import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.Tile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -55,13 +55,13 @@ class ProviderWorkerTest {
   private volatile Function<Asked, ProviderSource.FetchResult> answer = call -> area(call.want);
 
   /** One call of a source. */
-  private record Asked(String by, Want want) {}
+  private record Asked(String by, DataRequest want) {}
 
   /** Records who was asked, and answers as the test wants it to. */
   private record Stub(String name, ProviderWorkerTest test) implements ProviderSource {
     @Override
-    public boolean takes(Want want) {
-      return want instanceof AreaWanted;
+    public boolean takes(DataRequest want) {
+      return want instanceof AreaRequested;
     }
 
     @Override
@@ -70,7 +70,7 @@ class ProviderWorkerTest {
     }
 
     @Override
-    public FetchResult fetch(Want want, ProviderWants known) {
+    public FetchResult fetch(DataRequest want, OpenDataRequests known) {
       Asked call = new Asked(name, want);
       test.asked.add(call);
       return test.answer.apply(call);
@@ -162,7 +162,7 @@ class ProviderWorkerTest {
       want(cluster.link("rm1"), TILE);
       look(cluster, 1);
       answer = call -> ProviderSource.FetchResult.NOTHING;
-      Want other = AreaWanted.now(new Tile(1, 1), clock.millis());
+      DataRequest other = AreaRequested.now(new Tile(1, 1), clock.millis());
       make(cluster.link("rm2"), other);
       look(cluster, 4);
 
@@ -180,7 +180,7 @@ class ProviderWorkerTest {
         .withProviders(
             name ->
                 new LiveProviders(
-                    ProviderMode.AUTO, List.of(new Stub(name, this)), List::of, () -> {}));
+                    OpenDataMode.AUTO, List.of(new Stub(name, this)), List::of, () -> {}));
   }
 
   /** Every worker looks once, when all have executed this many records. */
@@ -189,8 +189,8 @@ class ProviderWorkerTest {
     time.advance(ProviderWorker.PAUSE);
   }
 
-  private ProviderSource.FetchResult area(Want want) {
-    Tile tile = ((AreaWanted) want).tile();
+  private ProviderSource.FetchResult area(DataRequest want) {
+    Tile tile = ((AreaRequested) want).tile();
     long now = clock.millis();
     return ProviderSource.FetchResult.of(
         List.of(
@@ -209,10 +209,10 @@ class ProviderWorkerTest {
   }
 
   private void want(TestFrontEnd link, Tile tile) {
-    make(link, AreaWanted.now(tile, clock.millis()));
+    make(link, AreaRequested.now(tile, clock.millis()));
   }
 
-  private void make(TestFrontEnd link, ProviderFact fact) {
+  private void make(TestFrontEnd link, OpenDataUpdate fact) {
     CallId callId = new CallId(fact.callId().high(), fact.callId().low());
     Update update = new Update(callId, Token.EMPTY, 1, callId.low(), Payload.of(Json.bytes(fact)));
     ReplicaReply reply =

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.replica.provider.ProviderHealth.State;
 import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Failed;
@@ -301,7 +301,7 @@ class ProviderLimitsTest {
     try (Providers offline =
         new Providers(
             new ProviderSettings(
-                ProviderMode.OFFLINE,
+                OpenDataMode.OFFLINE,
                 settings.postcodes(),
                 settings.overpass(),
                 settings.fsa(),

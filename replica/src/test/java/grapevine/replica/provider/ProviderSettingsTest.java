@@ -3,7 +3,7 @@ package grapevine.replica.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import java.net.URI;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,6 +57,6 @@ class ProviderSettingsTest {
 
   private static ProviderSettings settings(Optional<String> contact) {
     URI url = ProviderSettings.url("--fsa-url", "https://example.org/mirror/");
-    return new ProviderSettings(ProviderMode.AUTO, url, url, url, contact);
+    return new ProviderSettings(OpenDataMode.AUTO, url, url, url, contact);
   }
 }

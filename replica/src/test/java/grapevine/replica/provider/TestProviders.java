@@ -2,7 +2,7 @@ package grapevine.replica.provider;
 
 import grapevine.common.port.HeldPort;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Tile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,7 +78,7 @@ public final class TestProviders implements AutoCloseable {
   ProviderSettings settings() {
     URI url = server.url("/").uri();
     return new ProviderSettings(
-        ProviderMode.LIVE, url, url.resolve("api/interpreter"), url, Optional.of(CONTACT));
+        OpenDataMode.LIVE, url, url.resolve("api/interpreter"), url, Optional.of(CONTACT));
   }
 
   void stopServer() {

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.notifications.NotificationType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PushMessageTest {
   private static final Hash128 HASH = new Hash128(2, 2);
-  private static final String ID = CanonicalHash.orderId(HASH);
+  private static final String ID = DerivedIds.orderId(HASH);
   private static final String WHICH = "Order " + OrderNumber.of(ID) + " at Roma.";
   private static final long NOW = Rfc3339.toMillis("2026-07-01T17:00:00Z");
 
@@ -30,8 +30,8 @@ class PushMessageTest {
   private static final int BYTES_MAX = 3_993;
 
   @ParameterizedTest
-  @EnumSource(Occasion.class)
-  void no_message_has_what_the_customer_wrote_or_is_too_long(Occasion occasion) {
+  @EnumSource(NotificationType.class)
+  void no_message_has_what_the_customer_wrote_or_is_too_long(NotificationType occasion) {
     Order order =
         order("\u0001".repeat(Bounds.NAME_CHARS))
             .after(
@@ -45,9 +45,9 @@ class PushMessageTest {
   @Test
   void a_refusal_gives_its_reason_and_opens_the_order() {
     Order order =
-        order("Roma").after(OrderStatus.REJECTED, List.of(event(Occasion.REJECTED, "No gas")));
+        order("Roma").after(OrderStatus.REJECTED, List.of(event(NotificationType.REJECTED, "No gas")));
 
-    assertThat(PushMessage.of(Occasion.REJECTED, order, NOW))
+    assertThat(PushMessage.of(NotificationType.REJECTED, order, NOW))
         .extracting(PushMessage::title, PushMessage::body, PushMessage::path)
         .containsExactly(
             "Sorry, your order was declined", WHICH + " Reason: No gas", "/#/order/" + ID);
@@ -56,10 +56,10 @@ class PushMessageTest {
   @Test
   void a_refusal_names_the_one_that_has_won() {
     Order order =
-        order("Roma").after(OrderStatus.REJECTED, List.of(event(Occasion.REJECTED, "No gas")));
+        order("Roma").after(OrderStatus.REJECTED, List.of(event(NotificationType.REJECTED, "No gas")));
 
-    assertThat(PushMessage.of(Occasion.EXPIRED, order, NOW))
-        .isEqualTo(PushMessage.of(Occasion.REJECTED, order, NOW));
+    assertThat(PushMessage.of(NotificationType.EXPIRED, order, NOW))
+        .isEqualTo(PushMessage.of(NotificationType.REJECTED, order, NOW));
   }
 
   @Test
@@ -72,25 +72,25 @@ class PushMessageTest {
 
   @Test
   void kitchens_and_couriers_are_sent_to_their_own_pages() {
-    assertThat(PushMessage.of(Occasion.NEW_ORDER, order("Roma"), NOW))
+    assertThat(PushMessage.of(NotificationType.NEW_ORDER, order("Roma"), NOW))
         .extracting(PushMessage::title, PushMessage::path)
         .containsExactly("New order " + OrderNumber.of(ID), "/kitchen#/inbox/r1");
-    assertThat(PushMessage.of(Occasion.OFFER, order("Roma"), NOW).path()).isEqualTo("/courier#/");
+    assertThat(PushMessage.of(NotificationType.OFFER, order("Roma"), NOW).path()).isEqualTo("/courier#/");
   }
 
   @Test
   void a_step_replaces_the_one_before_but_not_the_news_that_dishes_are_missing() {
-    assertThat(PushMessage.of(Occasion.READY, order("Roma"), NOW).tag())
-        .isEqualTo(PushMessage.of(Occasion.ACCEPTED, order("Roma"), NOW).tag())
-        .isNotEqualTo(PushMessage.of(Occasion.SHORTENED, order("Roma"), NOW).tag());
+    assertThat(PushMessage.of(NotificationType.READY, order("Roma"), NOW).tag())
+        .isEqualTo(PushMessage.of(NotificationType.ACCEPTED, order("Roma"), NOW).tag())
+        .isNotEqualTo(PushMessage.of(NotificationType.SHORTENED, order("Roma"), NOW).tag());
   }
 
   private static String accepted(String day, Boolean travelUnknown) {
-    Arrival arrival = new Arrival(day + "T17:30:00Z", day + "T17:45:00Z", 20, 10, travelUnknown);
-    return PushMessage.of(Occasion.ACCEPTED, order("Roma").withArrival(arrival), NOW).body();
+    ArrivalEstimate arrival = new ArrivalEstimate(day + "T17:30:00Z", day + "T17:45:00Z", 20, 10, travelUnknown);
+    return PushMessage.of(NotificationType.ACCEPTED, order("Roma").withArrival(arrival), NOW).body();
   }
 
-  private static Order.Event event(Occasion occasion, String reason) {
+  private static Order.Event event(NotificationType occasion, String reason) {
     return new Order.Event(occasion.name(), Rfc3339.ofMillis(NOW), "restaurant", reason);
   }
 

@@ -7,7 +7,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.VapidKey;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.contacts.DropSubscription;
@@ -19,9 +19,9 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.telling.Occasion;
-import grapevine.ordering.telling.Telling;
-import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.protocol.CallId;
 import grapevine.replica.StateInMemory;
 import grapevine.replica.TestCluster;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Single tries, to a push service on loopback. {@code ForeignPushTest} decrypts messages. */
 class PushPerformerTest {
   private static final CallId ORDER = new CallId(2, 2);
-  private static final String ORDER_ID = CanonicalHash.orderId(Hash128.of(ORDER));
+  private static final String ORDER_ID = DerivedIds.orderId(Hash128.of(ORDER));
   private static final String CUSTOMER = "c";
   private static final String BROWSER_KEY =
       new VapidKey(ClusterKey.of("any point of the curve will do")).applicationServerKey();
@@ -53,7 +53,7 @@ class PushPerformerTest {
 
   @BeforeEach
   void order() {
-    state.force(new SetAddressExceptions(service.exception()));
+    state.force(new SetAddressAllowlist(service.exception()));
     state.apply(ORDER, Till.order(ORDER, now));
     subscribe(service.url("/secret"), BROWSER_KEY);
   }
@@ -61,9 +61,9 @@ class PushPerformerTest {
   @Test
   void a_step_lives_for_minutes_and_a_refusal_for_a_day_and_one_replaces_the_other() {
     now += 60_000;
-    assertThat(perform(Occasion.PLACED, 0)).isEqualTo(Attempt.done("Answered 200."));
+    assertThat(perform(NotificationType.PLACED, 0)).isEqualTo(Attempt.done("Answered 200."));
     command(OrderCommandKind.REJECT);
-    perform(Occasion.REJECTED, 0);
+    perform(NotificationType.REJECTED, 0);
 
     assertThat(headers("TTL")).containsExactly("840", "86340");
     assertThat(headers("Urgency")).containsExactly("normal", "high");
@@ -73,9 +73,9 @@ class PushPerformerTest {
   @Test
   void a_step_that_is_overtaken_or_old_is_not_sent() {
     command(OrderCommandKind.ACCEPT);
-    assertThat(perform(Occasion.PLACED, 0).ending()).isEqualTo(Attempt.Ending.DONE);
+    assertThat(perform(NotificationType.PLACED, 0).ending()).isEqualTo(Attempt.Outcome.DONE);
     now += Duration.ofHours(1).toMillis();
-    assertThat(perform(Occasion.ACCEPTED, 0).ending()).isEqualTo(Attempt.Ending.GIVEN_UP);
+    assertThat(perform(NotificationType.ACCEPTED, 0).ending()).isEqualTo(Attempt.Outcome.GIVEN_UP);
 
     assertThat(service.requests).isEmpty();
   }
@@ -85,13 +85,13 @@ class PushPerformerTest {
   void a_subscription_that_is_gone_gets_nothing_more_until_its_browser_subscribes_again(
       int status) {
     service.answer(request -> Till.status(status).build());
-    perform(Occasion.PLACED, 0).findings().forEach(state::force);
-    perform(Occasion.PLACED, 0);
+    perform(NotificationType.PLACED, 0).findings().forEach(state::force);
+    perform(NotificationType.PLACED, 0);
     assertThat(service.requests).hasSize(1);
 
     now++;
     subscribe(service.url("/secret"), BROWSER_KEY);
-    perform(Occasion.PLACED, 0);
+    perform(NotificationType.PLACED, 0);
     assertThat(service.requests).hasSize(2);
   }
 
@@ -100,10 +100,10 @@ class PushPerformerTest {
   void a_busy_service_is_tried_for_three_minutes(int status) {
     service.answer(request -> Till.status(status).build());
     int failures = 0;
-    Attempt attempt = perform(Occasion.PLACED, 0);
-    while (attempt.ending() == Attempt.Ending.FAILED) {
+    Attempt attempt = perform(NotificationType.PLACED, 0);
+    while (attempt.ending() == Attempt.Outcome.FAILED) {
       now = attempt.againAtMillis();
-      attempt = perform(Occasion.PLACED, ++failures);
+      attempt = perform(NotificationType.PLACED, ++failures);
     }
 
     assertThat(attempt).isEqualTo(Attempt.givenUp("Answered " + status + "."));
@@ -115,7 +115,7 @@ class PushPerformerTest {
   void it_waits_as_long_as_the_service_asks() {
     service.answer(request -> Till.status(429).addHeader("Retry-After", "90").build());
 
-    assertThat(perform(Occasion.PLACED, 0).againAtMillis()).isEqualTo(now + 90_000);
+    assertThat(perform(NotificationType.PLACED, 0).againAtMillis()).isEqualTo(now + 90_000);
   }
 
   @ParameterizedTest
@@ -123,16 +123,16 @@ class PushPerformerTest {
   void another_refusal_ends_the_message_but_not_the_subscription(int status) {
     service.answer(request -> Till.status(status).addHeader("Location", "/other").build());
 
-    assertThat(perform(Occasion.PLACED, 0)).isEqualTo(Attempt.givenUp("Answered " + status + "."));
+    assertThat(perform(NotificationType.PLACED, 0)).isEqualTo(Attempt.givenUp("Answered " + status + "."));
     assertThat(service.requests).hasSize(1);
   }
 
   @Test
   void the_address_is_checked_at_each_call_and_is_in_no_note() {
     subscribe(service.url("/secret").replace("http:", "https:"), BROWSER_KEY);
-    state.force(new SetAddressExceptions(List.of()));
+    state.force(new SetAddressAllowlist(List.of()));
 
-    assertThat(perform(Occasion.PLACED, 0))
+    assertThat(perform(NotificationType.PLACED, 0))
         .isEqualTo(Attempt.givenUp("Not sent: the address is not public, or does not use https."));
     assertThat(service.lookUps).hasSize(1);
     assertThat(service.sockets.asked()).isEmpty();
@@ -142,7 +142,7 @@ class PushPerformerTest {
   void a_key_that_is_no_point_of_the_curve_ends_the_subscription() {
     subscribe(service.url("/secret"), "BA" + "E".repeat(85));
 
-    assertThat(perform(Occasion.PLACED, 0).findings())
+    assertThat(perform(NotificationType.PLACED, 0).findings())
         .containsExactly(new DropSubscription(CUSTOMER, "sub_1", now));
     assertThat(service.requests).isEmpty();
   }
@@ -150,14 +150,14 @@ class PushPerformerTest {
   @Test
   void a_token_serves_for_hours_and_names_the_public_address_once_there_is_one() {
     command(OrderCommandKind.REJECT);
-    perform(Occasion.REJECTED, 0);
+    perform(NotificationType.REJECTED, 0);
     now += VapidTokens.KEPT.toMillis();
-    perform(Occasion.REJECTED, 0);
+    perform(NotificationType.REJECTED, 0);
     now++;
-    perform(Occasion.REJECTED, 0);
+    perform(NotificationType.REJECTED, 0);
     String settings = "{\"op\":\"change-settings\",\"publicUrl\":\"https://order.example.org\"}";
     state.force(Json.read(settings, Operation.class));
-    perform(Occasion.REJECTED, 0);
+    perform(NotificationType.REJECTED, 0);
 
     List<String> tokens = headers("Authorization");
     assertThat(tokens.get(1)).isEqualTo(tokens.get(0)).isNotEqualTo(tokens.get(2));
@@ -180,8 +180,8 @@ class PushPerformerTest {
     state.apply(new OrderCommand(ORDER_ID, CUSTOMER, Actor.RESTAURANT, kind, null, now));
   }
 
-  private Attempt perform(Occasion occasion, int failures) {
-    Task task = new Telling(CUSTOMER, "sub_1", ORDER_ID, occasion, PLACED_AT).task();
+  private Attempt perform(NotificationType occasion, int failures) {
+    Task task = new Notification(CUSTOMER, "sub_1", ORDER_ID, occasion, PLACED_AT).task();
     Action action =
         new Action(
             task, Action.State.TAKEN, failures + 1, failures, PLACED_AT, now, "rm1", false, null);

@@ -7,7 +7,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.port.OnePort;
 import grapevine.common.security.ClusterKey;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.Webhook;
@@ -81,7 +81,7 @@ public final class Till implements AutoCloseable {
         "subtotalPence":0,"discountPence":0,"deliveryFeePence":0,"serviceFeePence":0,"tipPence":0,
         "totalPence":0,"announced":true}
         """
-            .formatted(CanonicalHash.orderId(Hash128.of(id)), Hash128.of(id), atMillis);
+            .formatted(DerivedIds.orderId(Hash128.of(id)), Hash128.of(id), atMillis);
     return Json.readOwn(json.getBytes(StandardCharsets.UTF_8), Operation.class);
   }
 

@@ -7,12 +7,12 @@ import grapevine.common.Hash128;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
 import grapevine.common.time.HostClock;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.webhooks.AddWebhook;
-import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.protocol.CallId;
@@ -45,7 +45,7 @@ class WebhookPerformerTest {
   @BeforeEach
   void register() {
     state.force(REGISTERED, till.webhook(REGISTERED, "/orders", KEY));
-    state.force(new SetAddressExceptions(till.exception()));
+    state.force(new SetAddressAllowlist(till.exception()));
     state.apply(ORDER, Till.order(ORDER, now));
   }
 
@@ -83,7 +83,7 @@ class WebhookPerformerTest {
     long first = now;
     int failures = 0;
     Attempt attempt = perform(0);
-    while (attempt.ending() == Attempt.Ending.FAILED) {
+    while (attempt.ending() == Attempt.Outcome.FAILED) {
       now = attempt.againAtMillis();
       attempt = perform(++failures);
     }
@@ -97,7 +97,7 @@ class WebhookPerformerTest {
   void a_410_switches_the_webhook_off_and_waiting_deliveries_end_without_a_call() {
     till.answer(request -> Till.status(410).build());
     Attempt gone = perform(0);
-    assertThat(gone.ending()).isEqualTo(Attempt.Ending.GIVEN_UP);
+    assertThat(gone.ending()).isEqualTo(Attempt.Outcome.GIVEN_UP);
     gone.findings().forEach(state::force);
 
     assertThat(perform(1)).isEqualTo(Attempt.givenUp(Webhook.State.OFF.words()));
@@ -118,7 +118,7 @@ class WebhookPerformerTest {
   void a_receiver_that_is_down_gets_one_probe_in_half_a_minute_until_it_answers() {
     till.answer(request -> Till.status(502).build());
     IntStream.range(0, 100)
-        .forEach(i -> assertThat(perform(0).ending()).isEqualTo(Attempt.Ending.FAILED));
+        .forEach(i -> assertThat(perform(0).ending()).isEqualTo(Attempt.Outcome.FAILED));
     assertThat(till.requests).hasSize(ReceiverCircuitBreaker.FAILURES_MAX);
     now += ReceiverCircuitBreaker.PROBE_MILLIS;
     IntStream.range(0, 100).forEach(i -> perform(1));
@@ -126,13 +126,13 @@ class WebhookPerformerTest {
 
     till.answer(request -> Till.status(200).build());
     Action sentAgain = new Action(task(), Action.State.TAKEN, 5, 0, now, now, "rm1", false, null);
-    assertThat(performer.perform(sentAgain, state, now).ending()).isEqualTo(Attempt.Ending.DONE);
-    assertThat(perform(1).ending()).isEqualTo(Attempt.Ending.DONE);
+    assertThat(performer.perform(sentAgain, state, now).ending()).isEqualTo(Attempt.Outcome.DONE);
+    assertThat(perform(1).ending()).isEqualTo(Attempt.Outcome.DONE);
   }
 
   @Test
   void a_withdrawn_exception_counts_from_the_next_try() {
-    state.force(new SetAddressExceptions(List.of()));
+    state.force(new SetAddressAllowlist(List.of()));
 
     assertThat(perform(0).note()).contains("ask an operator");
     assertThat(till.sockets.asked()).isEmpty();
@@ -180,7 +180,7 @@ class WebhookPerformerTest {
 
   private static Task task() {
     return new Task(
-        "msg_1", Task.Kind.WEBHOOK, ID, CanonicalHash.orderId(Hash128.of(ORDER)), "PLACED 1");
+        "msg_1", Task.Kind.WEBHOOK, ID, DerivedIds.orderId(Hash128.of(ORDER)), "PLACED 1");
   }
 
   private JsonNode body(int request) {

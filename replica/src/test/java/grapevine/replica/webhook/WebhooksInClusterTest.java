@@ -8,7 +8,7 @@ import grapevine.common.Json;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.Operation;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.protocol.CallId;
@@ -48,7 +48,7 @@ class WebhooksInClusterTest {
   void start() {
     cluster = new TestCluster(directory).withOutside(this::clientOf).start("rm1", "rm2", "rm3");
     link = cluster.link("rm1");
-    force(new CallId(9, 9), new SetAddressExceptions(till.exception()));
+    force(new CallId(9, 9), new SetAddressAllowlist(till.exception()));
     force(FIRST, till.webhook(FIRST, "/first", TestCluster.KEY));
   }
 

@@ -4,9 +4,9 @@ import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
@@ -49,7 +49,7 @@ final class Cuts implements Probe {
   /**
    * @param places those of its stages after the first in the forced sequence, as far as it has come
    */
-  record Course(Scope scope, List<Long> places) {
+  record Course(ErasureScope scope, List<Long> places) {
     long placeOf(Erasure.Stage stage) {
       int steps = List.of(Erasure.Stage.values()).indexOf(stage);
       return steps <= places.size() ? places.get(steps - 1) : Long.MAX_VALUE;
@@ -165,7 +165,7 @@ final class Cuts implements Probe {
     boolean isDone = decided.add(record.callId()) && decision.result().equals(DONE);
     add(record.callId(), new Take(MemberId.FORCED, place, place, isDone));
     Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
-    if (isDone && operation instanceof AskErasure ask) {
+    if (isDone && operation instanceof RequestErasure ask) {
       erasures.putIfAbsent(ask.id(), new Course(ask.scope(), new ArrayList<>()));
     } else if (isDone && operation instanceof AdvanceErasure advance) {
       erasures.get(advance.id()).places.add(place);

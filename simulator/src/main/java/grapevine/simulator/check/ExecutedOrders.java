@@ -4,12 +4,12 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
@@ -80,10 +80,10 @@ final class ExecutedOrders {
   static boolean isOfAnOrder(Operation operation) {
     return operation instanceof PlaceOrder
         || operation instanceof OrderCommand
-        || operation instanceof ShortenOrder
+        || operation instanceof RemoveOrderItems
         || operation instanceof PayAtDoor
         || operation instanceof RefundOrder
-        || operation instanceof HandOver
+        || operation instanceof AssignDriver
         || operation instanceof AdjustReservation
         || operation instanceof ClaimDelivery
         || operation instanceof ReleaseDelivery;

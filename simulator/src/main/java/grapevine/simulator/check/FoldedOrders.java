@@ -1,10 +1,10 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OpenWork;
+import grapevine.ordering.state.WorkListUpdater;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
@@ -27,8 +27,8 @@ final class FoldedOrders {
 
   void add(Operation operation) {
     if (ExecutedOrders.isOfAnOrder(operation)) {
-      CanonicalHash.callIdOf(operation.orderId())
-          .ifPresent(order -> orders.computeIfAbsent(order, OpenWork::factsOf));
+      DerivedIds.callIdOf(operation.orderId())
+          .ifPresent(order -> orders.computeIfAbsent(order, WorkListUpdater::factsOf));
     }
   }
 

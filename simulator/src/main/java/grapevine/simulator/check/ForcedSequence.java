@@ -1,6 +1,6 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Effect;
@@ -84,7 +84,7 @@ public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
     // R30: an erasure between the two places removes the hash of the request, but not the result.
     if (first != null
         && !first.equals(decision)
-        && !decision.equals(new Value.Decision(Erased.REQUEST_HASH, first.result()))) {
+        && !decision.equals(new Value.Decision(ErasedValues.REQUEST_HASH, first.result()))) {
       throw violated(replica + " decides " + record.callId() + " again, as " + decision);
     }
   }

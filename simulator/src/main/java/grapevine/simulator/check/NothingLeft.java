@@ -1,6 +1,6 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -109,7 +109,7 @@ public final class NothingLeft implements Probe {
         || (resubmittedBlank.contains(update.callId())
             && update.order() != null
             && !update.isOrder()
-            && row(replica, CanonicalHash.callIdOf(update.order().id()).orElseThrow())
+            && row(replica, DerivedIds.callIdOf(update.order().id()).orElseThrow())
                 .filter(OperationRow::isErased)
                 .isPresent());
   }

@@ -5,7 +5,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Reserved;
+import grapevine.ordering.orders.ReservationLevel;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -33,7 +33,7 @@ public final class NothingOversold implements Probe {
     public static final Amount NONE = new Amount(0, 0, 0);
 
     /** What an order has while it has this much of its reservation. */
-    public static Amount of(PlaceOrder order, Reserved reserved) {
+    public static Amount of(PlaceOrder order, ReservationLevel reserved) {
       int portions = order.lines().get(0).quantity();
       return switch (reserved) {
         case NOTHING -> NONE;
@@ -58,8 +58,8 @@ public final class NothingOversold implements Probe {
     }
   }
 
-  private record Held(PlaceOrder order, int turn, Reserved reserved) {
-    Amount neededFor(Reserved wanted) {
+  private record Held(PlaceOrder order, int turn, ReservationLevel reserved) {
+    Amount neededFor(ReservationLevel wanted) {
       return Amount.of(order, wanted).minus(Amount.of(order, reserved));
     }
   }
@@ -84,7 +84,7 @@ public final class NothingOversold implements Probe {
     Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
     long forced = record.dot().n();
     if (operation instanceof PlaceOrder order && order.restaurantId().equals(restaurantId)) {
-      change(forced, new Held(order, 0, Reserved.NOTHING), Reserved.ALL, true, decision);
+      change(forced, new Held(order, 0, ReservationLevel.NOTHING), ReservationLevel.ALL, true, decision);
     } else if (operation instanceof AdjustReservation adjust) {
       Held held = orders.get(adjust.orderId());
       if (held != null && held.turn == adjust.turn()) {
@@ -94,7 +94,7 @@ public final class NothingOversold implements Probe {
   }
 
   private void change(
-      long forced, Held held, Reserved wanted, boolean mayRefuse, Value.Decision decision) {
+      long forced, Held held, ReservationLevel wanted, boolean mayRefuse, Value.Decision decision) {
     Amount before = takenAt(forced);
     Amount needed = held.neededFor(wanted);
     Amount left = limits.minus(before);

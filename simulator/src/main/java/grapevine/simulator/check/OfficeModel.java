@@ -6,18 +6,18 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.Employee;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
-import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
-import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
@@ -52,7 +52,7 @@ public final class OfficeModel implements Probe {
 
   private final Set<CallId> decided = new LinkedHashSet<>();
   private final TreeMap<String, Person> people = new TreeMap<>();
-  private final Map<String, Link> links = new LinkedHashMap<>();
+  private final Map<String, OneTimeLink> links = new LinkedHashMap<>();
   private final Set<String> usedLinks = new TreeSet<>();
   private final Map<String, ListVouchers.Item> vouchers = new LinkedHashMap<>();
   // The simulator's cluster has the demo, and so its settings.
@@ -65,8 +65,8 @@ public final class OfficeModel implements Probe {
 
   private static final class Person {
     private final String name;
-    private Approval approval = Approval.WAITING;
-    private Job job;
+    private CourierApproval approval = CourierApproval.WAITING;
+    private StaffRole job;
     private int passwordTurn;
     private boolean isSessionEnded;
 
@@ -113,7 +113,7 @@ public final class OfficeModel implements Probe {
   private Optional<Boolean> decide(Operation operation) {
     if (operation instanceof CreateAccount create && create.role() == Role.COURIER) {
       return Optional.of(create(create));
-    } else if (operation instanceof UseLink use) {
+    } else if (operation instanceof RedeemLink use) {
       return Optional.of(use(use));
     } else if (operation instanceof ChangePassword change) {
       return Optional.of(changePassword(change.accountId(), change.turn(), change.keptSession()));
@@ -121,13 +121,13 @@ public final class OfficeModel implements Probe {
       return Optional.of(redeem(order.voucher()));
     } else if (operation instanceof IssueLink issue) {
       links.put(issue.linkId(), issue.link());
-    } else if (operation instanceof SetJob set) {
+    } else if (operation instanceof SetStaffRole set) {
       countIf(set.job() == null && people.get(set.accountId()).job != null, Mark.JOB_REMOVED);
       people.get(set.accountId()).job = set.job();
     } else if (operation instanceof ApproveCourier approve) {
       countIf(!approve.approved(), Mark.APPROVAL_WITHDRAWN);
       people.get(approve.accountId()).approval =
-          approve.approved() ? Approval.APPROVED : Approval.WITHDRAWN;
+          approve.approved() ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN;
     } else if (operation instanceof ChangeSettings change) {
       marks.merge(Mark.SETTINGS_CHANGED, 1, Integer::sum);
       fee = Objects.requireNonNullElse(change.serviceFee(), fee);
@@ -153,14 +153,14 @@ public final class OfficeModel implements Probe {
     return isFree;
   }
 
-  private boolean use(UseLink use) {
+  private boolean use(RedeemLink use) {
     countIf(usedLinks.contains(use.linkId()), Mark.USED_LINK_REFUSED);
     CreateAccount newAccount = use.newAccount();
     if (!isUsable(use.linkId(), use.atMillis()) || (newAccount != null && !create(newAccount))) {
       return false;
     }
-    Link link = links.get(use.linkId());
-    if (link.purpose() == Link.Purpose.RESET) {
+    OneTimeLink link = links.get(use.linkId());
+    if (link.purpose() == OneTimeLink.Purpose.RESET) {
       changePassword(link.accountId(), link.passwordTurn(), null);
     } else {
       people.get(newAccount == null ? use.accountId() : newAccount.accountId()).job = link.job();
@@ -171,7 +171,7 @@ public final class OfficeModel implements Probe {
   }
 
   private boolean isUsable(String linkId, long atMillis) {
-    Link link = links.get(linkId);
+    OneTimeLink link = links.get(linkId);
     return link != null
         && !usedLinks.contains(linkId)
         && atMillis < link.expiresAtMillis()
@@ -261,14 +261,14 @@ public final class OfficeModel implements Probe {
 
   private Answer sessionOf(Person person) {
     boolean isBarred =
-        person.approval == Approval.WAITING
+        person.approval == CourierApproval.WAITING
             ? !isOpenToCouriers
-            : person.approval == Approval.WITHDRAWN;
-    TreeMap<String, Job> jobs = new TreeMap<>();
+            : person.approval == CourierApproval.WITHDRAWN;
+    TreeMap<String, StaffRole> jobs = new TreeMap<>();
     if (person.job != null) {
       jobs.put(RESTAURANT, person.job);
     }
-    Rights rights = isBarred || person.job != null ? new Rights(jobs, isBarred) : null;
+    AccountPermissions rights = isBarred || person.job != null ? new AccountPermissions(jobs, isBarred) : null;
     return new AccountQuery.FoundSession(person.isSessionEnded, Role.COURIER, rights);
   }
 }

@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.protocol.CallId;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ public record PersonalUpdate(
    * @param finish the call id of the one command that ends it
    */
   public record Order(String id, List<String> persons, long placedAtMillis, CallId finish) {
-    public boolean isIn(Scope scope) {
+    public boolean isIn(ErasureScope scope) {
       return scope.orderIds().contains(id)
           || !Collections.disjoint(persons, scope.persons())
           || (scope.beforeMillis() != null && placedAtMillis < scope.beforeMillis());
@@ -37,14 +37,14 @@ public record PersonalUpdate(
   }
 
   boolean isOrder() {
-    return order != null && order.id.equals(CanonicalHash.orderId(hash));
+    return order != null && order.id.equals(DerivedIds.orderId(hash));
   }
 
-  boolean isOfAPersonIn(Scope scope) {
+  boolean isOfAPersonIn(ErasureScope scope) {
     return !Collections.disjoint(persons, scope.persons());
   }
 
-  boolean isIn(Scope scope) {
+  boolean isIn(ErasureScope scope) {
     return isOfAPersonIn(scope) || (order != null && order.isIn(scope));
   }
 }

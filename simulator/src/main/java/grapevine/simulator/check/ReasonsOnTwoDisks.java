@@ -8,9 +8,9 @@ import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.telling.Telling;
+import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
@@ -71,7 +71,7 @@ public final class ReasonsOnTwoDisks implements Probe {
     String event =
         switch (task.kind()) {
           case WEBHOOK -> WebhookEvent.in(task).type().name();
-          case MAIL, PUSH -> Telling.in(task).occasion().name();
+          case MAIL, PUSH -> Notification.in(task).occasion().name();
           case PAYMENT, RECONCILIATION -> null;
         };
     if (event == null) {
@@ -141,7 +141,7 @@ public final class ReasonsOnTwoDisks implements Probe {
 
   private static boolean lowersThePrice(Operation operation) {
     return operation instanceof PayAtDoor
-        || operation instanceof ShortenOrder
+        || operation instanceof RemoveOrderItems
         || (operation instanceof OrderCommand command && command.target().isLost());
   }
 }

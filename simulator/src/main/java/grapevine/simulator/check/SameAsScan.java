@@ -1,14 +1,14 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -173,7 +173,7 @@ public final class SameAsScan implements Probe {
 
   private Optional<Operation> ofAnOrder(LogRecord record) {
     // A blank that a retired member has resubmitted can be no operation at all.
-    if (record.update().requestHash() == Erased.REQUEST_HASH
+    if (record.update().requestHash() == ErasedValues.REQUEST_HASH
         && IndexEntry.of(record).kind() == OperationKind.IGNORED) {
       return Optional.empty();
     }
@@ -201,7 +201,7 @@ public final class SameAsScan implements Probe {
           List<Long> longer = new ArrayList<>();
           for (long list : lists) {
             List<Entry> expected = replica.orders.list(list);
-            List<Listing> shown = state.listed(ListRange.all(list), Integer.MAX_VALUE);
+            List<WorkListEntry> shown = state.listed(ListRange.all(list), Integer.MAX_VALUE);
             requireSame(member, expected, shown);
             for (int i = 0; i < shown.size(); i++) {
               requireVersion(member, expected.get(i).content(), shown.get(i));
@@ -231,10 +231,10 @@ public final class SameAsScan implements Probe {
     requireSame(member, expected.subList(1, 1 + PAGE), state.listed(range, PAGE));
   }
 
-  private static void requireSame(MemberId member, List<Entry> expected, List<Listing> shown) {
+  private static void requireSame(MemberId member, List<Entry> expected, List<WorkListEntry> shown) {
     for (int i = 0; i < expected.size(); i++) {
       Entry entry = expected.get(i);
-      Listing listing = i < shown.size() ? shown.get(i) : null;
+      WorkListEntry listing = i < shown.size() ? shown.get(i) : null;
       if (listing == null
           || listing.atMillis() != entry.place().atMillis()
           || listing.order().compareTo(entry.place().callId()) != 0
@@ -254,7 +254,7 @@ public final class SameAsScan implements Probe {
     }
   }
 
-  private void requireVersion(MemberId member, long content, Listing listing) {
+  private void requireVersion(MemberId member, long content, WorkListEntry listing) {
     Long before = versions.get(content);
     if (before != null && before != listing.version()) {
       throw new InvariantViolated(

@@ -1,13 +1,13 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
@@ -48,9 +48,9 @@ final class ScannedBooks {
     if (online.isEmpty()) {
       return;
     }
-    List<Listing> behind = all(state, Subjects.ofBooksBehind());
-    List<Listing> actions = new ArrayList<>(all(state, Subjects.ofWantedActions()));
-    actions.addAll(all(state, Subjects.ofTakenActions()));
+    List<WorkListEntry> behind = all(state, IndexKeys.ofBooksBehind());
+    List<WorkListEntry> actions = new ArrayList<>(all(state, IndexKeys.ofWantedActions()));
+    actions.addAll(all(state, IndexKeys.ofTakenActions()));
     for (ScannedOrder order : online) {
       if (order.isBookBehind()
           && behind.stream()
@@ -66,14 +66,14 @@ final class ScannedBooks {
   }
 
   private void requireAction(
-      MemberId member, CommittedState state, String key, List<Listing> actions)
+      MemberId member, CommittedState state, String key, List<WorkListEntry> actions)
       throws CommittedState.Outdated {
     CallId rowId = rowId(key);
     Action action = valueOf(state.operation(rowId).orElseThrow(), key, Action.class);
     List<List<Long>> expected =
         switch (action.state()) {
-          case WANTED -> List.of(List.of(Subjects.ofWantedActions(), action.dueAtMillis()));
-          case TAKEN -> List.of(List.of(Subjects.ofTakenActions(), action.dueAtMillis()));
+          case WANTED -> List.of(List.of(IndexKeys.ofWantedActions(), action.dueAtMillis()));
+          case TAKEN -> List.of(List.of(IndexKeys.ofTakenActions(), action.dueAtMillis()));
           case DONE, GIVEN_UP -> List.of();
         };
     List<List<Long>> shown =
@@ -95,7 +95,7 @@ final class ScannedBooks {
         parsed.computeIfAbsent(row.body(), body -> Json.readOwn(Fact.valueIn(row, key), type)));
   }
 
-  private static List<Listing> all(CommittedState state, long list) throws CommittedState.Outdated {
+  private static List<WorkListEntry> all(CommittedState state, long list) throws CommittedState.Outdated {
     return state.listed(ListRange.all(list), Integer.MAX_VALUE);
   }
 }

@@ -1,22 +1,22 @@
 package grapevine.simulator.check;
 
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
@@ -110,7 +110,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
     List<QuotedLine> lines = facts().lines();
     int[] left = lines.stream().mapToInt(QuotedLine::quantity).toArray();
     for (Row event : events) {
-      if (event.operation instanceof ShortenOrder shorten) {
+      if (event.operation instanceof RemoveOrderItems shorten) {
         shorten
             .lines()
             .forEach(line -> left[line.line()] = Math.min(left[line.line()], line.quantity()));
@@ -125,8 +125,8 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
     return facts().timing() != null && facts().timing().dueAtMillis() != null;
   }
 
-  public Drivers drivers() {
-    return facts().privacy() == null ? Drivers.PUBLIC : facts().privacy().drivers();
+  public DriverPolicy drivers() {
+    return facts().privacy() == null ? DriverPolicy.PUBLIC : facts().privacy().drivers();
   }
 
   public boolean isHandedOver() {
@@ -138,16 +138,16 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
   }
 
   /** The newest hand-over, unless it takes the delivery back. */
-  private Optional<HandOver> handOver() {
+  private Optional<AssignDriver> handOver() {
     return events.stream()
-        .filter(event -> event.operation instanceof HandOver)
+        .filter(event -> event.operation instanceof AssignDriver)
         .max(Comparator.comparingLong(Row::lamport).thenComparing(Row::callId))
-        .map(event -> (HandOver) event.operation)
+        .map(event -> (AssignDriver) event.operation)
         .filter(newest -> newest.driver() != null);
   }
 
   public boolean isOffered() {
-    return facts().service() == Service.DELIVERY
+    return facts().service() == FulfilmentType.DELIVERY
         && claim == null
         && !isHandedOver()
         && List.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY)
@@ -163,16 +163,16 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
     entries.add(
         whenDue(
             "the kitchen of " + restaurant,
-            Subjects.ofRestaurant(restaurant),
+            IndexKeys.ofRestaurant(restaurant),
             dueAtMillis(),
             null));
     if (status() == OrderStatus.PLACED) {
       long since =
           Math.max(dueAtMillis(), Objects.requireNonNullElse(openedAtMillis(), Long.MIN_VALUE));
-      entries.add(entry("the unanswered orders", Subjects.ofUnanswered(), since, null));
+      entries.add(entry("the unanswered orders", IndexKeys.ofUnanswered(), since, null));
     }
     if (isHandedOver()) {
-      HandOver to = handOver().orElseThrow();
+      AssignDriver to = handOver().orElseThrow();
       entries.add(carriedBy(to.driver(), to.atMillis()));
     } else if (claim != null) {
       entries.add(carriedBy(claim.courier, claim.decision));
@@ -181,61 +181,61 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
       entries.addAll(publicOffers());
       entries.add(
           whenDue(
-              "the offers of " + restaurant, Subjects.ofOffers(restaurant), dueAtMillis(), null));
+              "the offers of " + restaurant, IndexKeys.ofOffers(restaurant), dueAtMillis(), null));
     }
     return entries;
   }
 
   private Entry carriedBy(String courier, long since) {
-    return entry("the deliveries of " + courier, Subjects.ofCourier(courier), since, null);
+    return entry("the deliveries of " + courier, IndexKeys.ofCourier(courier), since, null);
   }
 
   private List<Entry> publicOffers() {
     List<Entry> offers = new ArrayList<>();
-    if (drivers() == Drivers.OWN) {
+    if (drivers() == DriverPolicy.OWN) {
       return offers;
     }
     Position pickUp = facts().pickUp();
     String district = facts().district();
-    offers.add(publicOffer("all offers", Subjects.ofDeliveries(), null));
+    offers.add(publicOffer("all offers", IndexKeys.ofDeliveries(), null));
     if (district == null || pickUp != null) {
       OfferCell cell = OfferCell.of(pickUp);
       offers.add(publicOffer("the offers in " + cell, cell.key(), pickUp));
     }
     if (district != null) {
-      offers.add(publicOffer("the offers in " + district, Subjects.ofOffersIn(district), pickUp));
+      offers.add(publicOffer("the offers in " + district, IndexKeys.ofOffersIn(district), pickUp));
     }
     return offers;
   }
 
   private Entry publicOffer(String name, long list, Position pickUp) {
-    if (drivers() == Drivers.PUBLIC) {
+    if (drivers() == DriverPolicy.PUBLIC) {
       return whenDue(name, list, offeredAtMillis(), pickUp);
     }
     long atMillis = Math.max(offeredAtMillis(), dueAtMillis() + HEAD_START_MILLIS);
-    return entry(name + " for later", Subjects.forLater(list), atMillis, pickUp);
+    return entry(name + " for later", IndexKeys.forLater(list), atMillis, pickUp);
   }
 
   /** The keys of all lists in which this operation could make an order stand, rightly or not. */
   static List<Long> listsOf(Operation operation) {
     if (operation instanceof ClaimDelivery claimed) {
-      return List.of(Subjects.ofCourier(claimed.courier()));
+      return List.of(IndexKeys.ofCourier(claimed.courier()));
     }
-    if (operation instanceof HandOver to && to.driver() != null) {
-      return List.of(Subjects.ofCourier(to.driver()));
+    if (operation instanceof AssignDriver to && to.driver() != null) {
+      return List.of(IndexKeys.ofCourier(to.driver()));
     }
     List<Long> lists = new ArrayList<>();
     if (operation instanceof PlaceOrder order) {
-      lists.add(Subjects.ofUnanswered());
+      lists.add(IndexKeys.ofUnanswered());
       for (long list :
           List.of(
-              Subjects.ofRestaurant(order.restaurantId()),
-              Subjects.ofDeliveries(),
+              IndexKeys.ofRestaurant(order.restaurantId()),
+              IndexKeys.ofDeliveries(),
               OfferCell.of(order.pickUp()).key(),
-              Subjects.ofOffersIn(order.district()),
-              Subjects.ofOffers(order.restaurantId()))) {
+              IndexKeys.ofOffersIn(order.district()),
+              IndexKeys.ofOffers(order.restaurantId()))) {
         lists.add(list);
-        lists.add(Subjects.forLater(list));
+        lists.add(IndexKeys.forLater(list));
       }
     }
     return lists;
@@ -262,7 +262,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book)
 
   private Entry whenDue(String name, long list, long atMillis, Position pickUp) {
     return isForLater()
-        ? entry(name + " for later", Subjects.forLater(list), atMillis, pickUp)
+        ? entry(name + " for later", IndexKeys.forLater(list), atMillis, pickUp)
         : entry(name, list, atMillis, pickUp);
   }
 

@@ -1,7 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
@@ -10,7 +10,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
@@ -99,7 +99,7 @@ final class AccountWorkload extends Workload {
     decide(
         life,
         "give",
-        at -> new GiveRestaurant(life.restaurant(), life.id),
+        at -> new SetRestaurantOwner(life.restaurant(), life.id),
         result -> {
           requireDone(life, result);
           life.isGiven = true;
@@ -149,7 +149,7 @@ final class AccountWorkload extends Workload {
     decide(
         life,
         "give in vain",
-        at -> new GiveRestaurant(life.restaurant() + "-2", life.id),
+        at -> new SetRestaurantOwner(life.restaurant() + "-2", life.id),
         result -> {
           require(result instanceof ForcedResult.AccountGone, life, result);
           begin();
@@ -166,7 +166,7 @@ final class AccountWorkload extends Workload {
     long at = self.nowMillis();
     Operation operation = facts.apply(at);
     self.force(
-        new Request(CanonicalHash.callId(life.id, step), now -> operation),
+        new Request(DerivedIds.callId(life.id, step), now -> operation),
         result -> result.ifPresentOrElse(then, this::begin));
   }
 

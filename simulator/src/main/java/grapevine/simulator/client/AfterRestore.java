@@ -1,15 +1,15 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.Statement.Refunded;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.MoneyChecker;
@@ -26,7 +26,7 @@ record AfterRestore(PaymentWorkload workload) {
     shown(purchase)
         .ifPresent(
             order -> {
-              for (Statement page : workload.provider().model().statementsOf(order.id())) {
+              for (ProviderStatus page : workload.provider().model().statementsOf(order.id())) {
                 page.refunds().stream()
                     .filter(
                         made ->
@@ -49,8 +49,8 @@ record AfterRestore(PaymentWorkload workload) {
   }
 
   private void ask(Order order, Refunded lost) {
-    Hash128 hash = CanonicalHash.callId(order.id(), "again " + lost.id());
-    String id = CanonicalHash.orderId(hash);
+    Hash128 hash = DerivedIds.callId(order.id(), "again " + lost.id());
+    String id = DerivedIds.orderId(hash);
     workload
         .client("owner " + id)
         .force(

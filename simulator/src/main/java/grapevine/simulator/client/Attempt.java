@@ -2,8 +2,8 @@ package grapevine.simulator.client;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
@@ -107,8 +107,8 @@ final class Attempt {
   }
 
   private boolean isLegal(OrderStatus from) {
-    OrderMove move = write.move();
-    return OrderMove.isLegal(from, Service.COLLECTION, move.command(), move.actor());
+    OrderTransition move = write.move();
+    return OrderTransition.isLegal(from, FulfilmentType.COLLECTION, move.command(), move.actor());
   }
 
   private void update() {

@@ -1,11 +1,11 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Privacy;
+import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Position;
@@ -13,20 +13,20 @@ import java.util.List;
 
 /** The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price is the sum of the order lines. */
 public record Basket(
-    String restaurantId, String restaurantName, Service service, List<QuotedLine> lines) {
+    String restaurantId, String restaurantName, FulfilmentType service, List<QuotedLine> lines) {
   /** The optional parts of an order; all but the discount may be null. */
   public record Extras(
       long discountPence,
       String voucher,
       String note,
-      Timing timing,
+      OrderTiming timing,
       Position pickUp,
       String district,
-      Privacy privacy,
+      OrderPrivacy privacy,
       Boolean byTelephone) {
     public static final Extras NONE = new Extras(0, null, null, null, null);
 
-    public Extras(long discountPence, String voucher, String note, Timing timing, Position pickUp) {
+    public Extras(long discountPence, String voucher, String note, OrderTiming timing, Position pickUp) {
       this(discountPence, voucher, note, timing, pickUp, null, null, null);
     }
   }

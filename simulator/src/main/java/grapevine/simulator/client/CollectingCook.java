@@ -1,14 +1,14 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.Purchase;
 import grapevine.simulator.world.Dice;
@@ -29,7 +29,7 @@ final class CollectingCook {
           "cook",
           "cook",
           Role.CUSTOMER,
-          new Rights(new TreeMap<>(Map.of(PaymentWorkload.RESTAURANT, Job.COOK)), false));
+          new AccountPermissions(new TreeMap<>(Map.of(PaymentWorkload.RESTAURANT, StaffRole.COOK)), false));
 
   private final PaymentWorkload workload;
   private final SequentialClient tablet;
@@ -43,8 +43,8 @@ final class CollectingCook {
     this.dice = tablet.dice();
   }
 
-  static OrderQuery.ListInbox inbox(boolean isOpenOnly, int limit) {
-    return new OrderQuery.ListInbox(PaymentWorkload.RESTAURANT, COOK, isOpenOnly, limit, null);
+  static OrderQuery.ListKitchenOrders inbox(boolean isOpenOnly, int limit) {
+    return new OrderQuery.ListKitchenOrders(PaymentWorkload.RESTAURANT, COOK, isOpenOnly, limit, null);
   }
 
   void look() {
@@ -70,26 +70,26 @@ final class CollectingCook {
         if (dice.chance(0.05)) {
           workload.letExpire(order.id());
         }
-        move(order, fails ? OrderMove.RESTAURANT_REJECTS : OrderMove.RESTAURANT_ACCEPTS);
+        move(order, fails ? OrderTransition.RESTAURANT_REJECTS : OrderTransition.RESTAURANT_ACCEPTS);
       }
-      case "ACCEPTED" -> move(order, OrderMove.KITCHEN_STARTS);
+      case "ACCEPTED" -> move(order, OrderTransition.KITCHEN_STARTS);
       case "PREPARING" -> {
         if (dice.chance(0.15)) {
           shorten(order);
         }
-        move(order, fails ? OrderMove.RESTAURANT_CANCELS : OrderMove.KITCHEN_IS_DONE);
+        move(order, fails ? OrderTransition.RESTAURANT_CANCELS : OrderTransition.KITCHEN_IS_DONE);
       }
       case "READY" ->
           move(
-              order, dice.chance(0.2) ? OrderMove.RESTAURANT_CANCELS : OrderMove.CUSTOMER_COLLECTS);
+              order, dice.chance(0.2) ? OrderTransition.RESTAURANT_CANCELS : OrderTransition.CUSTOMER_COLLECTS);
       default -> {}
     }
   }
 
-  private void move(Order seen, OrderMove move) {
+  private void move(Order seen, OrderTransition move) {
     Purchase purchase = workload.purchase(seen.id());
     boolean isPaidOnline =
-        move == OrderMove.CUSTOMER_COLLECTS && purchase.handOver(seen).isPaidOnline();
+        move == OrderTransition.CUSTOMER_COLLECTS && purchase.handOver(seen).isPaidOnline();
     Boolean paidOnline = isPaidOnline ? true : null;
     busy.add(seen.id());
     send(hand -> workload.move(hand, purchase, move, paidOnline, () -> busy.remove(seen.id())));
@@ -97,11 +97,11 @@ final class CollectingCook {
 
   private void shorten(Order seen) {
     int pies = dice.chance(0.8) ? 1 : 0;
-    List<ShortenOrder.Left> left = List.of(new ShortenOrder.Left(0, pies));
+    List<RemoveOrderItems.RemainingQuantity> left = List.of(new RemoveOrderItems.RemainingQuantity(0, pies));
     Request request =
         new Request(
-            CanonicalHash.callId(tablet.name, seen.id() + " has " + pies),
-            at -> new ShortenOrder(seen.id(), left, null, workload.nowMillis()));
+            DerivedIds.callId(tablet.name, seen.id() + " has " + pies),
+            at -> new RemoveOrderItems(seen.id(), left, null, workload.nowMillis()));
     send(hand -> hand.update(request, isDone -> {}));
   }
 

@@ -1,19 +1,19 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Position;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -51,7 +51,7 @@ final class DeliveryWorkload extends Workload {
 
     Delivery(Hash128 key, Long dueAtMillis) {
       this.key = key;
-      this.orderId = CanonicalHash.orderId(key);
+      this.orderId = DerivedIds.orderId(key);
       this.dueAtMillis = dueAtMillis;
     }
   }
@@ -96,16 +96,16 @@ final class DeliveryWorkload extends Workload {
       return;
     }
     QuoteRequest nothing =
-        new QuoteRequest("dh1-3le-burger", Service.DELIVERY, "DH1 3LE", List.of(), null, 0);
+        new QuoteRequest("dh1-3le-burger", FulfilmentType.DELIVERY, "DH1 3LE", List.of(), null, 0);
     dispatcher.ask(
         new OrderQuery.PrepareOrder(
-            CanonicalHash.orderId(newKey()),
+            DerivedIds.orderId(newKey()),
             dispatcher.name,
             nothing,
             dispatcher.nowMillis(),
             false),
         answer -> {
-          isRaised = answer.isPresent() && ((OrderQuery.Prepared) answer.get()).pickUp() != null;
+          isRaised = answer.isPresent() && ((OrderQuery.PreparedOrder) answer.get()).pickUp() != null;
           dispatcher.shareToken(rival);
           then.run();
         });
@@ -116,7 +116,7 @@ final class DeliveryWorkload extends Workload {
     Delivery delivery =
         new Delivery(
             newKey(),
-            isForLater ? dispatcher.nowMillis() + dice.between(1, 4) * Quarter.MILLIS : null);
+            isForLater ? dispatcher.nowMillis() + dice.between(1, 4) * QuarterHour.MILLIS : null);
     open.add(delivery);
     update(dispatcher, delivery.key, order(delivery));
     // The last two may be executed before their order, as after a restore.
@@ -131,8 +131,8 @@ final class DeliveryWorkload extends Workload {
 
   private void move(Delivery delivery) {
     Hash128 key = newKey();
-    OrderMove move =
-        Write.legalMoves(delivery.status, Service.DELIVERY).stream()
+    OrderTransition move =
+        Write.legalMoves(delivery.status, FulfilmentType.DELIVERY).stream()
             .filter(each -> each.to() == OrderStatus.COMPLETED || !each.to().isFinal())
             .findFirst()
             .orElseThrow();
@@ -165,15 +165,15 @@ final class DeliveryWorkload extends Workload {
   }
 
   private Hash128 newKey() {
-    return CanonicalHash.callId(dispatcher.name, "key " + ++keys);
+    return DerivedIds.callId(dispatcher.name, "key " + ++keys);
   }
 
-  private OrderMove anyMove(Delivery delivery) {
-    return dice.pick(Write.legalMoves(delivery.status, Service.DELIVERY));
+  private OrderTransition anyMove(Delivery delivery) {
+    return dice.pick(Write.legalMoves(delivery.status, FulfilmentType.DELIVERY));
   }
 
-  private LongFunction<Operation> command(Delivery delivery, OrderMove move) {
-    Long dueAtMillis = move == OrderMove.RESTAURANT_ACCEPTS ? delivery.dueAtMillis : null;
+  private LongFunction<Operation> command(Delivery delivery, OrderTransition move) {
+    Long dueAtMillis = move == OrderTransition.RESTAURANT_ACCEPTS ? delivery.dueAtMillis : null;
     return atMillis ->
         new OrderCommand(
             delivery.orderId,
@@ -193,10 +193,10 @@ final class DeliveryWorkload extends Workload {
     String restaurant = dice.pick(RESTAURANTS);
     Position pickUp = isRaised && dice.chance(0.9) ? dice.pick(PICK_UPS) : null;
     Long due = delivery.dueAtMillis;
-    Timing timing = due == null ? null : new Timing(20, 10, due + 3 * Quarter.MILLIS, due);
+    OrderTiming timing = due == null ? null : new OrderTiming(20, 10, due + 3 * QuarterHour.MILLIS, due);
     Basket soup =
         new Basket(
-            restaurant, restaurant, Service.DELIVERY, List.of(Basket.line("soup", "Soup", 1, 500)));
+            restaurant, restaurant, FulfilmentType.DELIVERY, List.of(Basket.line("soup", "Soup", 1, 500)));
     Basket.Extras extras = new Basket.Extras(0, null, null, timing, pickUp);
     return atMillis ->
         soup.order(delivery.orderId, dispatcher.name, delivery.key, atMillis, extras);

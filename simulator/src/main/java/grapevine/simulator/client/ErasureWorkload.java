@@ -1,24 +1,24 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureTurns;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
@@ -59,7 +59,7 @@ public final class ErasureWorkload extends Workload {
   private int lastNumber;
 
   private record Placed(
-      PersonalUpdate.Order order, String customerId, OrderMove move, PersonalUpdate finish) {}
+      PersonalUpdate.Order order, String customerId, OrderTransition move, PersonalUpdate finish) {}
 
   public ErasureWorkload(
       World world, WallClock clock, NothingLeft checker, Consumer<Mark> reached, Dice dice) {
@@ -114,7 +114,7 @@ public final class ErasureWorkload extends Workload {
   }
 
   Hash128 newHash() {
-    return CanonicalHash.callId("erasures", "update " + ++lastNumber);
+    return DerivedIds.callId("erasures", "update " + ++lastNumber);
   }
 
   /** A client without a token. */
@@ -142,8 +142,8 @@ public final class ErasureWorkload extends Workload {
     Hash128 finish = newHash();
     PersonalUpdate.Order order =
         new PersonalUpdate.Order(
-            CanonicalHash.orderId(hash), persons, nowMillis(), finish.toCallId());
-    OrderMove move = dice.pick(List.of(OrderMove.RESTAURANT_REJECTS, OrderMove.CUSTOMER_COLLECTS));
+            DerivedIds.orderId(hash), persons, nowMillis(), finish.toCallId());
+    OrderTransition move = dice.pick(List.of(OrderTransition.RESTAURANT_REJECTS, OrderTransition.CUSTOMER_COLLECTS));
     orders.put(
         order.id(),
         new Placed(order, customerId, move, expect(finish, finish.toCallId(), List.of(), order)));
@@ -154,7 +154,7 @@ public final class ErasureWorkload extends Workload {
       PersonalUpdate.Order order, Author author, List<String> persons, SequentialClient client) {
     Hash128 hash = newHash();
     String word = expect(hash, hash.toCallId(), persons, order).word();
-    String thread = Threads.ofOrder(order.id());
+    String thread = ThreadNames.ofOrder(order.id());
     client.update(
         new Request(
             hash,
@@ -168,12 +168,12 @@ public final class ErasureWorkload extends Workload {
     if (isOver) {
       return;
     }
-    Scope scope =
+    ErasureScope scope =
         dice.chance(0.1)
-            ? Scope.before(nowMillis())
+            ? ErasureScope.before(nowMillis())
             : customers.get(dice.between(1, CUSTOMERS - 1)).someScope();
     Hash128 hash = newHash();
-    AskErasure ask = new AskErasure(hash.hex(), scope, nowMillis());
+    RequestErasure ask = new RequestErasure(hash.hex(), scope, nowMillis());
     if (hasOpenOrder(scope)) {
       reached.accept(Mark.ASKED_WITH_AN_OPEN_ORDER);
     }
@@ -181,7 +181,7 @@ public final class ErasureWorkload extends Workload {
     cook.after(ERASURE_MICROS, this::erase);
   }
 
-  private boolean hasOpenOrder(Scope scope) {
+  private boolean hasOpenOrder(ErasureScope scope) {
     return world
         .readAll(ErasureWorkload::inKitchen)
         .flatMap(List::stream)
@@ -207,7 +207,7 @@ public final class ErasureWorkload extends Workload {
       writeAbout(placed.order, cook.author(), List.of(), beside(tablet));
     }
     if ((isOver || dice.chance(0.6)) && busy.add(id)) {
-      OrderMove move = placed.move;
+      OrderTransition move = placed.move;
       String reason = placed.finish.word();
       beside(tablet)
           .update(
@@ -225,15 +225,15 @@ public final class ErasureWorkload extends Workload {
     }
   }
 
-  private static List<Listing> inKitchen(CommittedState state) throws CommittedState.Outdated {
-    return state.listed(ListRange.all(Subjects.ofRestaurant(RESTAURANT)), Integer.MAX_VALUE);
+  private static List<WorkListEntry> inKitchen(CommittedState state) throws CommittedState.Outdated {
+    return state.listed(ListRange.all(IndexKeys.ofRestaurant(RESTAURANT)), Integer.MAX_VALUE);
   }
 
   private static Optional<String> openWork(CommittedState state) throws CommittedState.Outdated {
-    for (Listing open : state.listed(ListRange.all(Erasure.OPEN), 1)) {
+    for (WorkListEntry open : state.listed(ListRange.all(Erasure.OPEN), 1)) {
       Erasure erasure = state.fact(open, Erasure.class);
       return Optional.of(
-          erasure + " misses " + ErasureTurns.in(state::fact).missing(erasure, state.members()));
+          erasure + " misses " + ErasureProgress.in(state::fact).missing(erasure, state.members()));
     }
     return inKitchen(state).stream().findFirst().map(open -> open.orderId() + " stays open");
   }

@@ -2,10 +2,10 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
@@ -37,7 +37,7 @@ final class ExpiryWorkload extends Workload {
 
     Meal(String customer, String key) {
       this.placing = Write.placing(customer, key, "one soup", false);
-      this.hash = CanonicalHash.callId(customer, key);
+      this.hash = DerivedIds.callId(customer, key);
     }
 
     Query<?> question() {
@@ -88,8 +88,8 @@ final class ExpiryWorkload extends Workload {
             cook.name,
             "accept " + meal.placing.id(),
             meal.placing.order(),
-            OrderMove.RESTAURANT_ACCEPTS);
-    Hash128 hash = CanonicalHash.callId(cook.name, "accept " + meal.placing.id());
+            OrderTransition.RESTAURANT_ACCEPTS);
+    Hash128 hash = DerivedIds.callId(cook.name, "accept " + meal.placing.id());
     cook.update(
         new Request(hash, move::commanded),
         isDone -> {

@@ -3,25 +3,25 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.Privacy;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.OrderPrivacy;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.places.Position;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.state.CommittedState;
 import grapevine.simulator.check.InvariantViolated;
@@ -49,8 +49,8 @@ final class HandOverWorkload extends Workload {
   private static final Position PICK_UP = new Position(53.82, -1.57);
 
   /** With this job, a list of deliveries leaves none out. */
-  private static final Rights AS_DRIVER =
-      new Rights(new TreeMap<>(Map.of(RESTAURANT, Job.DRIVER)), false);
+  private static final AccountPermissions AS_DRIVER =
+      new AccountPermissions(new TreeMap<>(Map.of(RESTAURANT, StaffRole.DRIVER)), false);
 
   private final List<SequentialClient> tablets = List.of(client("tablet 1"), client("tablet 2"));
   private final SequentialClient courier = client(COURIER);
@@ -99,7 +99,7 @@ final class HandOverWorkload extends Workload {
   /** As in a front end, the order keeps the choice of drivers that its quote has seen. */
   private void place(SequentialClient client) {
     Hash128 key = newKey();
-    String orderId = CanonicalHash.orderId(key);
+    String orderId = DerivedIds.orderId(key);
     client.ask(
         new RestaurantQuery.GetDrivers(RESTAURANT),
         answer -> {
@@ -112,25 +112,25 @@ final class HandOverWorkload extends Workload {
         });
   }
 
-  private LongFunction<Operation> order(Hash128 key, Drivers drivers) {
-    long due = courier.nowMillis() + Quarter.MILLIS;
+  private LongFunction<Operation> order(Hash128 key, DriverPolicy drivers) {
+    long due = courier.nowMillis() + QuarterHour.MILLIS;
     Basket.Extras extras =
         new Basket.Extras(
             0,
             null,
             null,
-            dice.chance(0.2) ? new Timing(20, 0, due + 2 * Quarter.MILLIS, due, true) : null,
+            dice.chance(0.2) ? new OrderTiming(20, 0, due + 2 * QuarterHour.MILLIS, due, true) : null,
             dice.chance(0.3) ? PICK_UP : null,
             dice.pick(DISTRICTS),
-            new Privacy(false, null, drivers),
+            new OrderPrivacy(false, null, drivers),
             dice.chance(0.5) ? true : null);
     Basket kebab =
         new Basket(
             RESTAURANT,
             "Leeds Grill",
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             List.of(Basket.line("kebab", "Kebab", 1, 700)));
-    return at -> kebab.order(CanonicalHash.orderId(key), "caller", key, at, extras);
+    return at -> kebab.order(DerivedIds.orderId(key), "caller", key, at, extras);
   }
 
   private void claimOrRelease(String orderId) {
@@ -147,7 +147,7 @@ final class HandOverWorkload extends Workload {
     delivery.driver.set(
         tablet,
         driver,
-        at -> new HandOver(delivery.orderId, driver, Actor.RESTAURANT, at),
+        at -> new AssignDriver(delivery.orderId, driver, Actor.RESTAURANT, at),
         isDone -> {
           inMinority += isDone && lackedMajority && courier.lacksMajority() ? 1 : 0;
           think(tablet);
@@ -155,8 +155,8 @@ final class HandOverWorkload extends Workload {
   }
 
   private void move(SequentialClient tablet, String orderId) {
-    OrderMove move = dice.chance(0.7) ? OrderMove.RESTAURANT_ACCEPTS : OrderMove.COURIER_DELIVERS;
-    String by = move == OrderMove.COURIER_DELIVERS ? dice.pick(CARRIERS) : null;
+    OrderTransition move = dice.chance(0.7) ? OrderTransition.RESTAURANT_ACCEPTS : OrderTransition.COURIER_DELIVERS;
+    String by = move == OrderTransition.COURIER_DELIVERS ? dice.pick(CARRIERS) : null;
     tablet.update(
         new Request(
             newKey(),
@@ -176,7 +176,7 @@ final class HandOverWorkload extends Workload {
   }
 
   private Hash128 newKey() {
-    return CanonicalHash.callId(RESTAURANT, "key " + ++keys);
+    return DerivedIds.callId(RESTAURANT, "key " + ++keys);
   }
 
   /** The order, its claim and the lists of all who could have it must name the same carrier. */

@@ -1,7 +1,7 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SetEmail;
@@ -10,10 +10,10 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.telling.Occasion;
-import grapevine.ordering.telling.Telling;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.Notification;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -24,19 +24,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Simulated customer mailboxes and phones, which are sometimes unreachable. Each must be notified of how its order ended. They replace the real senders of email and push notifications. */
-final class Inboxes implements Performer {
+final class Inboxes implements ActionPerformer {
   private static final long RETRY_MILLIS = 10_000;
 
   /** Whoever has heard one of these last knows that no food comes. */
-  private static final Set<Occasion> REFUSALS =
-      EnumSet.of(Occasion.REJECTED, Occasion.EXPIRED, Occasion.CANCELLED);
+  private static final Set<NotificationType> REFUSALS =
+      EnumSet.of(NotificationType.REJECTED, NotificationType.EXPIRED, NotificationType.CANCELLED);
 
   private final PaymentWorkload workload;
   private final SequentialClient operator;
   private final Set<String> reachable = new TreeSet<>();
 
   // By customer and kind of task: the occasions, by the ids of their messages.
-  private final Map<String, Map<String, Occasion>> heard = new TreeMap<>();
+  private final Map<String, Map<String, NotificationType>> heard = new TreeMap<>();
   private boolean isMailOn;
 
   Inboxes(PaymentWorkload workload) {
@@ -49,7 +49,7 @@ final class Inboxes implements Performer {
         new ChangeSettings(
             null, null, null, null, null, "https://shop.invalid", "shop@example.org", null);
     operator.force(
-        new Request(CanonicalHash.callId(operator.name, "mail"), at -> on),
+        new Request(DerivedIds.callId(operator.name, "mail"), at -> on),
         result -> isMailOn = result.isPresent());
   }
 
@@ -66,10 +66,10 @@ final class Inboxes implements Performer {
         new SetSubscription(name, "phone", PushSubscription.Purpose.CUSTOMER, null, phone, 0);
     customer.update(
         new Request(
-            CanonicalHash.callId(name, "email"), at -> new SetEmail(name, "a@b.invalid", null, 0)),
+            DerivedIds.callId(name, "email"), at -> new SetEmail(name, "a@b.invalid", null, 0)),
         hasEmail ->
             customer.update(
-                new Request(CanonicalHash.callId(name, "phone"), at -> subscribe),
+                new Request(DerivedIds.callId(name, "phone"), at -> subscribe),
                 hasPhone -> {
                   if (hasEmail && hasPhone) {
                     reachable.add(name);
@@ -79,13 +79,13 @@ final class Inboxes implements Performer {
   }
 
   @Override
-  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
     Task task = action.task();
     workload.checker(workload.purchase(task.subject())).checkInKitchen();
     if (operator.dice().chance(0.1)) {
       return Attempt.failed("The server is down.", nowMillis + RETRY_MILLIS);
     }
-    Telling telling = Telling.in(task);
+    Notification telling = Notification.in(task);
     heard
         .computeIfAbsent(telling.person() + " " + task.kind(), any -> new TreeMap<>())
         .put(task.id(), telling.occasion());
@@ -99,8 +99,8 @@ final class Inboxes implements Performer {
       return;
     }
     if (found.exactStatus() == OrderStatus.COMPLETED) {
-      requireAny(customer, Task.Kind.MAIL, EnumSet.of(Occasion.PLACED, Occasion.RESUMED));
-      requireAny(customer, Task.Kind.PUSH, EnumSet.of(Occasion.COMPLETED, Occasion.RESUMED));
+      requireAny(customer, Task.Kind.MAIL, EnumSet.of(NotificationType.PLACED, NotificationType.RESUMED));
+      requireAny(customer, Task.Kind.PUSH, EnumSet.of(NotificationType.COMPLETED, NotificationType.RESUMED));
     } else if (found.order().events().stream().noneMatch(it -> it.status().equals("CANCELLED"))) {
       // Customers are not told what they have done themselves.
       requireAny(customer, Task.Kind.MAIL, REFUSALS);
@@ -108,8 +108,8 @@ final class Inboxes implements Performer {
     }
   }
 
-  private void requireAny(String customer, Task.Kind kind, Set<Occasion> wanted) {
-    Map<String, Occasion> got = heard.getOrDefault(customer + " " + kind, Map.of());
+  private void requireAny(String customer, Task.Kind kind, Set<NotificationType> wanted) {
+    Map<String, NotificationType> got = heard.getOrDefault(customer + " " + kind, Map.of());
     if (got.values().stream().noneMatch(wanted::contains)) {
       throw new InvariantViolated(
           "event-lost", customer + " has heard none of " + wanted + " by " + kind + ": " + got);

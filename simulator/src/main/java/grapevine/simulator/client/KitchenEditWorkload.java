@@ -2,15 +2,15 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -89,8 +89,8 @@ final class KitchenEditWorkload extends Workload {
       return;
     }
     switch (owner.self.dice().between(0, owner.isRaised ? 7 : 5)) {
-      case 0 -> set(owner, TERMS, (n, at) -> new KitchenEdit.SetTerms(RESTAURANT, n, BANDS, at));
-      case 1 -> set(owner, REST, (n, at) -> new KitchenEdit.SetPause(RESTAURANT, n, at));
+      case 0 -> set(owner, TERMS, (n, at) -> new RestaurantEdit.SetTerms(RESTAURANT, n, BANDS, at));
+      case 1 -> set(owner, REST, (n, at) -> new RestaurantEdit.SetPause(RESTAURANT, n, at));
       case 2 -> add(owner);
       case 3 -> editSome(owner);
       case 6 -> set(owner, PROFILE, KitchenEditWorkload::profile);
@@ -102,7 +102,7 @@ final class KitchenEditWorkload extends Workload {
   private void set(Owner owner, String register, Edit edit) {
     long number = ++numbers;
     writers.put(number, owner.self.name);
-    Hash128 hash = CanonicalHash.callId(owner.self.name, "edit " + number);
+    Hash128 hash = DerivedIds.callId(owner.self.name, "edit " + number);
     owner.self.update(
         new Request(hash, atMillis -> edit.of(number, atMillis)),
         () -> {
@@ -117,11 +117,11 @@ final class KitchenEditWorkload extends Workload {
       read(owner);
       return;
     }
-    Hash128 hash = CanonicalHash.callId("dish", "" + dishes.size());
-    String id = CanonicalHash.dishId(hash);
+    Hash128 hash = DerivedIds.callId("dish", "" + dishes.size());
+    String id = DerivedIds.dishId(hash);
     dishes.add(id);
     owner.self.update(
-        new Request(hash, atMillis -> new KitchenEdit.AddDish(RESTAURANT, id, dish(0), atMillis)),
+        new Request(hash, atMillis -> new RestaurantEdit.AddDish(RESTAURANT, id, dish(0), atMillis)),
         () -> owner.knownDishes.add(id),
         () -> think(owner));
   }
@@ -133,7 +133,7 @@ final class KitchenEditWorkload extends Workload {
 
   private static Operation profile(long number, long atMillis) {
     RestaurantProfile builtIn = BUILT_IN.shownProfile();
-    return new KitchenEdit.SetProfile(
+    return new RestaurantEdit.SetProfile(
         RESTAURANT,
         new RestaurantProfile(
             builtIn.name(),
@@ -154,12 +154,12 @@ final class KitchenEditWorkload extends Workload {
   }
 
   private static Operation menu(long number, long atMillis) {
-    List<KitchenEdit.MenuDish> menu = new ArrayList<>();
-    menu.add(new KitchenEdit.MenuDish(MARKER, dish(number)));
-    for (KitchenDish dish : BUILT_IN.kitchen().dishes()) {
-      menu.add(new KitchenEdit.MenuDish(dish.id(), dish.detailsWithOptions()));
+    List<RestaurantEdit.MenuDish> menu = new ArrayList<>();
+    menu.add(new RestaurantEdit.MenuDish(MARKER, dish(number)));
+    for (ConfiguredDish dish : BUILT_IN.kitchen().dishes()) {
+      menu.add(new RestaurantEdit.MenuDish(dish.id(), dish.detailsWithOptions()));
     }
-    return new KitchenEdit.SetMenu(RESTAURANT, menu, atMillis);
+    return new RestaurantEdit.SetMenu(RESTAURANT, menu, atMillis);
   }
 
   private void editSome(Owner owner) {
@@ -168,7 +168,7 @@ final class KitchenEditWorkload extends Workload {
       return;
     }
     String id = owner.self.dice().pick(List.copyOf(owner.knownDishes));
-    set(owner, id, (n, at) -> new KitchenEdit.EditDish(RESTAURANT, id, dish(n), at));
+    set(owner, id, (n, at) -> new RestaurantEdit.EditDish(RESTAURANT, id, dish(n), at));
   }
 
   private static Query<?> question() {
@@ -184,9 +184,9 @@ final class KitchenEditWorkload extends Workload {
   }
 
   private void require(Owner reader, Answer answer) {
-    Kitchen kitchen = ((RestaurantQuery.FoundKitchen) answer).kitchen();
+    RestaurantConfiguration kitchen = ((RestaurantQuery.FoundKitchen) answer).kitchen();
     TreeSet<String> shown = new TreeSet<>();
-    for (KitchenDish dish : kitchen.dishes()) {
+    for (ConfiguredDish dish : kitchen.dishes()) {
       if (dishes.contains(dish.id()) && !shown.add(dish.id())) {
         throw new InvariantViolated("shown-twice", dish.id() + " is on the menu twice");
       }
@@ -203,7 +203,7 @@ final class KitchenEditWorkload extends Workload {
       reader.isRaised = true;
       String described = kitchen.profile().description();
       requireNewest(reader, PROFILE, described == null ? 0 : Long.parseLong(described));
-      requireNewest(reader, MENU, kitchen.dish(MARKER).map(KitchenDish::pricePence).orElse(0L));
+      requireNewest(reader, MENU, kitchen.dish(MARKER).map(ConfiguredDish::pricePence).orElse(0L));
     }
     for (String id : shown) {
       requireNewest(reader, id, kitchen.dish(id).orElseThrow().pricePence());

@@ -2,7 +2,7 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Role;
@@ -13,7 +13,7 @@ import grapevine.ordering.messages.MessagePage;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Timeline;
@@ -87,7 +87,7 @@ final class MessageClient {
   }
 
   private void write(String to, Optional<String> question, Runnable then) {
-    Hash128 hash = CanonicalHash.callId(self.name, "message " + ++written);
+    Hash128 hash = DerivedIds.callId(self.name, "message " + ++written);
     String id = Message.idOf(hash);
     sent.add(new SentMessages.Entry(id, self.name, to, question));
     self.update(
@@ -99,8 +99,8 @@ final class MessageClient {
   private Operation message(String to, String text, long atMillis) {
     return new PostMessage(
         ThreadKind.DIRECT,
-        Threads.between(self.name, to),
-        Threads.inboxOf(to),
+        ThreadNames.between(self.name, to),
+        ThreadNames.inboxOf(to),
         null,
         self.author(),
         Role.CUSTOMER,
@@ -154,9 +154,9 @@ final class MessageClient {
   private void markRead(List<Message> unread) {
     List<String> ids = unread.stream().map(Message::id).toList();
     perhapsRead.addAll(ids);
-    Hash128 hash = CanonicalHash.callId(self.name, "read " + ids);
+    Hash128 hash = DerivedIds.callId(self.name, "read " + ids);
     self.update(
-        new Request(hash, at -> new MarkRead(Threads.inboxOf(self.name), ids, at)),
+        new Request(hash, at -> new MarkRead(ThreadNames.inboxOf(self.name), ids, at)),
         () -> read.addAll(ids),
         this::think);
   }

@@ -1,7 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.NameKind;
@@ -43,7 +43,7 @@ public final class NameWorkload extends Workload {
     }
 
     CallId callId() {
-      return CanonicalHash.callId(racer, key()).toCallId();
+      return DerivedIds.callId(racer, key()).toCallId();
     }
   }
 

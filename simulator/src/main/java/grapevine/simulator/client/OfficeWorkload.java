@@ -4,19 +4,19 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.vouchers.EndVoucher;
@@ -73,7 +73,7 @@ final class OfficeWorkload extends Workload {
     }
     String replica = dice.pick(world.replicaNames());
     requireShown(replica, 0.2);
-    Hash128 key = CanonicalHash.callId("office", "key " + ++keys);
+    Hash128 key = DerivedIds.callId("office", "key " + ++keys);
     Operation operation = model.accounts().isEmpty() ? newAccount(clerk) : next(clerk, key);
     clerk.force(new Request(key, at -> operation), result -> think(clerk));
   }
@@ -85,8 +85,8 @@ final class OfficeWorkload extends Workload {
       case 0, 1, 2, 3, 4 ->
           links.isEmpty() || dice.chance(0.35) ? newLink(clerk, account) : useLink(clerk, account);
       case 5, 6 ->
-          new SetJob(
-              RESTAURANT, account, dice.chance(0.6) ? null : dice.pick(List.of(Job.values())));
+          new SetStaffRole(
+              RESTAURANT, account, dice.chance(0.6) ? null : dice.pick(List.of(StaffRole.values())));
       case 7 -> new ApproveCourier(account, dice.chance(0.5));
       case 8 ->
           new ChangePassword(
@@ -110,11 +110,11 @@ final class OfficeWorkload extends Workload {
 
   private Operation newLink(SequentialClient clerk, String account) {
     long until = clerk.nowMillis() + LINK_MILLIS;
-    Link link =
+    OneTimeLink link =
         dice.chance(0.7)
-            ? new Link(Link.Purpose.STAFF, RESTAURANT, Job.DRIVER, null, null, null, until)
-            : new Link(
-                Link.Purpose.RESET,
+            ? new OneTimeLink(OneTimeLink.Purpose.STAFF, RESTAURANT, StaffRole.DRIVER, null, null, null, until)
+            : new OneTimeLink(
+                OneTimeLink.Purpose.RESET,
                 null,
                 null,
                 account,
@@ -130,12 +130,12 @@ final class OfficeWorkload extends Workload {
   private Operation useLink(SequentialClient clerk, String account) {
     IssueLink issued = dice.chance(0.8) ? links.get(links.size() - 1) : dice.pick(links);
     long now = clerk.nowMillis();
-    if (issued.link().purpose() == Link.Purpose.RESET) {
-      return new UseLink(issued.linkId(), now, null, null, PASSWORD);
+    if (issued.link().purpose() == OneTimeLink.Purpose.RESET) {
+      return new RedeemLink(issued.linkId(), now, null, null, PASSWORD);
     }
     return dice.chance(0.5)
-        ? new UseLink(issued.linkId(), now, newAccount(clerk), null, null)
-        : new UseLink(issued.linkId(), now, null, account, null);
+        ? new RedeemLink(issued.linkId(), now, newAccount(clerk), null, null)
+        : new RedeemLink(issued.linkId(), now, null, account, null);
   }
 
   private Operation aboutVouchers(SequentialClient clerk, Hash128 key) {
@@ -151,10 +151,10 @@ final class OfficeWorkload extends Workload {
     return new Basket(
             RESTAURANT,
             "The Takeaway",
-            Service.COLLECTION,
+            FulfilmentType.COLLECTION,
             List.of(Basket.line("chips", "Chips", 1, 300)))
         .order(
-            CanonicalHash.orderId(key),
+            DerivedIds.orderId(key),
             clerk.name,
             key,
             clerk.nowMillis(),

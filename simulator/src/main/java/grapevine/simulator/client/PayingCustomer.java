@@ -1,9 +1,9 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
@@ -57,8 +57,8 @@ final class PayingCustomer {
     this.workload = workload;
     this.client = workload.client(name);
     this.dice = client.dice();
-    this.hash = CanonicalHash.callId(name, "pies");
-    this.purchase = new Purchase(CanonicalHash.orderId(hash), name);
+    this.hash = DerivedIds.callId(name, "pies");
+    this.purchase = new Purchase(DerivedIds.orderId(hash), name);
     this.habit = dice.chance(0.35) ? Habit.PAYS : dice.pick(List.of(Habit.values()));
   }
 
@@ -100,7 +100,7 @@ final class PayingCustomer {
     List<QuotedLine> lines =
         List.of(Basket.line("pie", "Pie", 2, piePence), Basket.line("mint", "Mint", 1, MINT_PENCE));
     PlaceOrder order =
-        new Basket(PaymentWorkload.RESTAURANT, "The Pie Shop", Service.COLLECTION, lines)
+        new Basket(PaymentWorkload.RESTAURANT, "The Pie Shop", FulfilmentType.COLLECTION, lines)
             .online(purchase.orderId(), client.name, hash, workload.nowMillis(), isAnnounced);
     purchase.offered(order.totalPence());
     return order;
@@ -178,13 +178,13 @@ final class PayingCustomer {
         .beside(client)
         .update(
             new Request(
-                CanonicalHash.callId(client.name, "door"),
+                DerivedIds.callId(client.name, "door"),
                 at -> new PayAtDoor(purchase.orderId(), PaymentMethod.CASH, workload.nowMillis())),
             isDone -> {});
   }
 
   /** The front end has allowed it on what the customer saw last, which may be old by now. */
   private void cancel() {
-    workload.move(workload.beside(client), purchase, OrderMove.CUSTOMER_CANCELS, null, () -> {});
+    workload.move(workload.beside(client), purchase, OrderTransition.CUSTOMER_CANCELS, null, () -> {});
   }
 }

@@ -1,17 +1,17 @@
 package grapevine.simulator.client;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
@@ -19,7 +19,7 @@ import grapevine.ordering.payments.Reconciler;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.ProviderCall;
@@ -99,7 +99,7 @@ public final class PaymentWorkload extends Workload {
         new Outboxes(world, clock, provider, this::performers, calls, tries, this::reached);
   }
 
-  private Map<Task.Kind, Performer> performers(PaymentProvider called) {
+  private Map<Task.Kind, ActionPerformer> performers(PaymentProvider called) {
     return Map.of(
         Task.Kind.PAYMENT,
         new PaymentPerformer(called),
@@ -249,13 +249,13 @@ public final class PaymentWorkload extends Workload {
    * @param paidOnline as in {@link OrderCommand}
    */
   void move(
-      SequentialClient who, Purchase purchase, OrderMove move, Boolean paidOnline, Runnable then) {
-    if (move == OrderMove.KITCHEN_IS_DONE) {
+      SequentialClient who, Purchase purchase, OrderTransition move, Boolean paidOnline, Runnable then) {
+    if (move == OrderTransition.KITCHEN_IS_DONE) {
       cooked.add(purchase);
     }
     who.update(
         new Request(
-            CanonicalHash.callId(who.name, move + " " + purchase.orderId()),
+            DerivedIds.callId(who.name, move + " " + purchase.orderId()),
             at ->
                 new OrderCommand(
                     purchase.orderId(),
@@ -274,7 +274,7 @@ public final class PaymentWorkload extends Workload {
   void letExpire(String orderId) {
     world
         .replica(dice.pick(world.replicaNames()))
-        .expire(CanonicalHash.callIdOf(orderId).orElseThrow());
+        .expire(DerivedIds.callIdOf(orderId).orElseThrow());
   }
 
   /**
@@ -283,7 +283,7 @@ public final class PaymentWorkload extends Workload {
   void askProvider(SequentialClient who, String orderId, String key, Consumer<Boolean> whenDone) {
     who.force(
         new Request(
-            CanonicalHash.callId(orderId, key), at -> new AskProvider(orderId, nowMillis())),
+            DerivedIds.callId(orderId, key), at -> new RefreshPayment(orderId, nowMillis())),
         result -> whenDone.accept(result.isPresent()));
   }
 
@@ -382,8 +382,8 @@ public final class PaymentWorkload extends Workload {
   }
 
   private static Optional<String> openWork(CommittedState state) throws CommittedState.Outdated {
-    for (long list : List.of(Subjects.ofWantedActions(), Subjects.ofTakenActions())) {
-      for (Listing listing : state.listed(ListRange.all(list), Integer.MAX_VALUE)) {
+    for (long list : List.of(IndexKeys.ofWantedActions(), IndexKeys.ofTakenActions())) {
+      for (WorkListEntry listing : state.listed(ListRange.all(list), Integer.MAX_VALUE)) {
         Action action = state.fact(listing, Action.class);
         // The comparison is wanted again every day.
         if (action.task().kind() != Task.Kind.RECONCILIATION) {
@@ -393,10 +393,10 @@ public final class PaymentWorkload extends Workload {
     }
     for (long list :
         List.of(
-            Subjects.ofBooksBehind(),
-            Subjects.ofUnannounced(),
-            Subjects.ofRestaurant(RESTAURANT))) {
-      List<Listing> listed = state.listed(ListRange.all(list), 1);
+            IndexKeys.ofBooksBehind(),
+            IndexKeys.ofUnannounced(),
+            IndexKeys.ofRestaurant(RESTAURANT))) {
+      List<WorkListEntry> listed = state.listed(ListRange.all(list), 1);
       if (!listed.isEmpty()) {
         return Optional.of(listed.get(0).orderId() + " stays listed");
       }

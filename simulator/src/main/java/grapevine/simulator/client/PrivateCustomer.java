@@ -1,26 +1,26 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Privacy;
+import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.protocol.CallId;
 import grapevine.simulator.check.PersonalUpdate;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -34,7 +34,7 @@ final class PrivateCustomer {
   private static final long THINK_MICROS = 400 * Timeline.MILLI;
 
   /** Few enough that some forced orders are refused. */
-  private static final VoucherUse VOUCHER_USE = new VoucherUse(2, null);
+  private static final VoucherUsageLimit VOUCHER_USE = new VoucherUsageLimit(2, null);
 
   private final ErasureWorkload workload;
   private final SequentialClient self;
@@ -49,8 +49,8 @@ final class PrivateCustomer {
     this.workload = workload;
     this.self = workload.client(guestId);
     this.dice = self.dice();
-    this.signUp = CanonicalHash.callId(guestId, "sign up");
-    this.accountId = CanonicalHash.accountId(signUp);
+    this.signUp = DerivedIds.callId(guestId, "sign up");
+    this.accountId = DerivedIds.accountId(signUp);
   }
 
   void think() {
@@ -58,11 +58,11 @@ final class PrivateCustomer {
   }
 
   /** What this person or an operator may ask to erase. */
-  Scope someScope() {
+  ErasureScope someScope() {
     if (!orders.isEmpty() && dice.chance(0.2)) {
-      return Scope.ofOrders(List.of(dice.pick(orders).id()));
+      return ErasureScope.ofOrders(List.of(dice.pick(orders).id()));
     }
-    return hasAccount && dice.chance(0.7) ? Scope.ofAccount(accountId) : Scope.ofGuest(self.name);
+    return hasAccount && dice.chance(0.7) ? ErasureScope.ofAccount(accountId) : ErasureScope.ofGuest(self.name);
   }
 
   private void act() {
@@ -105,8 +105,8 @@ final class PrivateCustomer {
     Hash128 hash = workload.newHash();
     String word =
         workload.expect(hash, hash.toCallId(), List.of(accountId, other.accountId), null).word();
-    String thread = Threads.between(accountId, other.accountId);
-    String inbox = Threads.inboxOf(other.accountId);
+    String thread = ThreadNames.between(accountId, other.accountId);
+    String inbox = ThreadNames.inboxOf(other.accountId);
     Author author = author();
     tab.update(
         new Request(
@@ -121,7 +121,7 @@ final class PrivateCustomer {
     Hash128 hash = workload.newHash();
     PersonalUpdate.Order order = workload.newOrder(hash, self.name, persons());
     String word = workload.expect(hash, hash.toCallId(), persons(), order).word();
-    Privacy privacy = new Privacy(hasAccount, word, Drivers.PUBLIC);
+    OrderPrivacy privacy = new OrderPrivacy(hasAccount, word, DriverPolicy.PUBLIC);
     boolean hasVoucher = dice.chance(0.5);
     Request request = new Request(hash, at -> placing(order, hash, word, privacy, hasVoucher));
     boolean isForced = dice.chance(0.35);
@@ -154,7 +154,7 @@ final class PrivateCustomer {
 
   /** The price can differ between two tries (R10). */
   private PlaceOrder placing(
-      PersonalUpdate.Order order, Hash128 hash, String word, Privacy privacy, boolean hasVoucher) {
+      PersonalUpdate.Order order, Hash128 hash, String word, OrderPrivacy privacy, boolean hasVoucher) {
     long pence = dice.pick(ErasureWorkload.PRICES_PENCE);
     return new PlaceOrder(
         order.id(),
@@ -163,7 +163,7 @@ final class PrivateCustomer {
         order.placedAtMillis(),
         ErasureWorkload.RESTAURANT,
         "The Pie Shop",
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         List.of(
             new QuotedLine("pie", "Pie", 1, pence, pence, List.of(), null, null, word, null, null)),

@@ -2,7 +2,7 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.Notice;
@@ -23,7 +23,7 @@ import java.util.TreeSet;
  */
 final class PublicMessages {
   private static final String RESTAURANT = "dh1-3le-burger";
-  private static final String ORDER = CanonicalHash.orderId(CanonicalHash.callId("board", "order"));
+  private static final String ORDER = DerivedIds.orderId(DerivedIds.callId("board", "order"));
 
   /** Few enough for one page. */
   private static final int NOTICES_MAX = Query.MAX_LIMIT;
@@ -51,7 +51,7 @@ final class PublicMessages {
 
   private void post(SequentialClient by, Runnable then) {
     String text = "notice " + ++notices;
-    Hash128 hash = CanonicalHash.callId(by.name, text);
+    Hash128 hash = DerivedIds.callId(by.name, text);
     String id = Notice.idOf(hash);
     by.update(
         new Request(hash, atMillis -> new PostNotice(by.author(), text, atMillis)),
@@ -101,7 +101,7 @@ final class PublicMessages {
 
   private void review(SequentialClient by, Runnable then) {
     int number = ++reviewsAsked;
-    Hash128 hash = CanonicalHash.callId(by.name, "review " + number);
+    Hash128 hash = DerivedIds.callId(by.name, "review " + number);
     by.update(
         new Request(
             hash,

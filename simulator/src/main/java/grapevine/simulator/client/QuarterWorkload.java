@@ -2,23 +2,23 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.SetQuarterLimit;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.SetSlotCapacity;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -35,7 +35,7 @@ import java.util.TreeMap;
 final class QuarterWorkload extends Workload {
   private static final String RESTAURANT = "diner";
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
-  private static final long EVENING = Quarter.of(1_700_010_000_000L);
+  private static final long EVENING = QuarterHour.of(1_700_010_000_000L);
   private static final int QUARTERS = 4;
   private static final int LIMIT = 2;
   private static final int ORDERED = 3;
@@ -93,7 +93,7 @@ final class QuarterWorkload extends Workload {
       return;
     }
     QuoteRequest nothing =
-        new QuoteRequest("dh1-3le-burger", Service.COLLECTION, null, List.of(), null, 0);
+        new QuoteRequest("dh1-3le-burger", FulfilmentType.COLLECTION, null, List.of(), null, 0);
     owner.ask(
         new OrderQuery.GetQuote(nothing, owner.nowMillis()),
         answer -> {
@@ -110,8 +110,8 @@ final class QuarterWorkload extends Workload {
   private void limit() {
     owner.force(
         new Request(
-            CanonicalHash.callId(owner.name, "limit"),
-            at -> new SetQuarterLimit(RESTAURANT, LIMIT)),
+            DerivedIds.callId(owner.name, "limit"),
+            at -> new SetSlotCapacity(RESTAURANT, LIMIT)),
         result -> {
           isLimited = result.isPresent();
           owner.after(PAUSE_MICROS, () -> open());
@@ -136,8 +136,8 @@ final class QuarterWorkload extends Workload {
       cancel(unwanted.get());
       return;
     }
-    Hash128 hash = CanonicalHash.callId(customer.name, "meal " + ++attempts);
-    long wanted = EVENING + customer.dice().between(0, QUARTERS - 1) * Quarter.MILLIS;
+    Hash128 hash = DerivedIds.callId(customer.name, "meal " + ++attempts);
+    long wanted = EVENING + customer.dice().between(0, QUARTERS - 1) * QuarterHour.MILLIS;
     // All tries have the same body, as in a front end, because only the first one is decided.
     Operation order = order(hash, customer.name, customer.nowMillis(), wanted);
     customer.force(
@@ -158,8 +158,8 @@ final class QuarterWorkload extends Workload {
   private void cancel(Meal meal) {
     meal.isAsked = true;
     SequentialClient customer = meal.customer;
-    OrderMove move =
-        customer.dice().chance(0.5) ? OrderMove.CUSTOMER_DECLINES : OrderMove.OPERATOR_CANCELS;
+    OrderTransition move =
+        customer.dice().chance(0.5) ? OrderTransition.CUSTOMER_DECLINES : OrderTransition.OPERATOR_CANCELS;
     customer.update(
         command("cancel", meal, move),
         isDone -> {
@@ -168,20 +168,20 @@ final class QuarterWorkload extends Workload {
         });
   }
 
-  private static Request command(String word, Meal meal, OrderMove move) {
+  private static Request command(String word, Meal meal, OrderTransition move) {
     return new Request(
-        CanonicalHash.callId(word, meal.orderId),
+        DerivedIds.callId(word, meal.orderId),
         atMillis ->
             new OrderCommand(
                 meal.orderId, meal.customer.name, move.actor(), move.command(), null, atMillis));
   }
 
   private static Operation order(Hash128 hash, String customer, long atMillis, long wanted) {
-    Timing timing = new Timing(20, 0, wanted, wanted - Quarter.MILLIS);
+    OrderTiming timing = new OrderTiming(20, 0, wanted, wanted - QuarterHour.MILLIS);
     Basket.Extras extras = new Basket.Extras(DISCOUNT, null, null, timing, null);
     return new Basket(
-            RESTAURANT, "The Diner", Service.COLLECTION, List.of(line("soup"), line("bread")))
-        .order(CanonicalHash.orderId(hash), customer, hash, atMillis, extras);
+            RESTAURANT, "The Diner", FulfilmentType.COLLECTION, List.of(line("soup"), line("bread")))
+        .order(DerivedIds.orderId(hash), customer, hash, atMillis, extras);
   }
 
   private static QuotedLine line(String dish) {
@@ -196,7 +196,7 @@ final class QuarterWorkload extends Workload {
   }
 
   private static void requireFull(ForcedResult result) {
-    if (!(result instanceof ForcedResult.QuarterFull)) {
+    if (!(result instanceof ForcedResult.SlotFull)) {
       throw new InvariantViolated("full-quarter", "an order got " + result);
     }
   }
@@ -217,10 +217,10 @@ final class QuarterWorkload extends Workload {
     meal.sent.merge(line, left, Math::min);
     cook.update(
         new Request(
-            CanonicalHash.callId(cook.name, meal.orderId),
+            DerivedIds.callId(cook.name, meal.orderId),
             atMillis ->
-                new ShortenOrder(
-                    meal.orderId, List.of(new ShortenOrder.Left(line, left)), null, atMillis)),
+                new RemoveOrderItems(
+                    meal.orderId, List.of(new RemoveOrderItems.RemainingQuantity(line, left)), null, atMillis)),
         isDone -> {
           if (isDone) {
             shortened++;
@@ -232,7 +232,7 @@ final class QuarterWorkload extends Workload {
 
   /** The cook must see the own change, and perhaps that of the other one. */
   private void look(SequentialClient cook, Meal meal, Map<Integer, Integer> own, int next) {
-    Request start = command(cook.name + " cooks", meal, OrderMove.KITCHEN_STARTS);
+    Request start = command(cook.name + " cooks", meal, OrderTransition.KITCHEN_STARTS);
     cook.check(
         meal.question(),
         found -> require(meal, own, found),
@@ -287,8 +287,8 @@ final class QuarterWorkload extends Workload {
   public void inspect() {
     meals.forEach(meal -> requireAll(meal, finalAnswer(meal.question())));
     TreeMap<String, Integer> orders = new TreeMap<>();
-    OrderQuery.ListInbox all =
-        new OrderQuery.ListInbox(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
+    OrderQuery.ListKitchenOrders all =
+        new OrderQuery.ListKitchenOrders(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
     for (Order order : ordersIn(finalAnswer(all))) {
       requireRoom(
           Rfc3339.toMillis(order.wantedAt()), orders.merge(order.wantedAt(), 1, Integer::sum));

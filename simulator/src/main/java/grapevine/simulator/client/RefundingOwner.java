@@ -1,22 +1,22 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.orders.ShortenOrder;
-import grapevine.ordering.payments.MarkRepaid;
-import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.Purchase;
@@ -77,7 +77,7 @@ final class RefundingOwner {
     if (isCompleted && dice.chance(0.15)) {
       correct(purchase);
     } else if (!found.exactStatus().isLost() && dice.chance(0.05)) {
-      workload.move(workload.beside(owner), purchase, OrderMove.OPERATOR_CANCELS, null, () -> {});
+      workload.move(workload.beside(owner), purchase, OrderTransition.OPERATOR_CANCELS, null, () -> {});
     }
     if (dice.chance(0.05)) {
       workload.later(LOOK_MICROS, () -> refundInDashboard(purchase));
@@ -85,8 +85,8 @@ final class RefundingOwner {
   }
 
   private void refund(Purchase purchase, Order seen) {
-    Hash128 hash = CanonicalHash.callId(owner.name, "refund " + refunds++);
-    String id = CanonicalHash.orderId(hash);
+    Hash128 hash = DerivedIds.callId(owner.name, "refund " + refunds++);
+    String id = DerivedIds.orderId(hash);
     long pence =
         dice.chance(0.2)
             ? seen.refundablePence()
@@ -121,29 +121,29 @@ final class RefundingOwner {
 
   private void repay(Purchase purchase, String refundId) {
     purchase.repaid(refundId);
-    Hash128 hash = CanonicalHash.callId(owner.name, "repay " + purchase.orderId() + refundId);
+    Hash128 hash = DerivedIds.callId(owner.name, "repay " + purchase.orderId() + refundId);
     workload
         .beside(owner)
-        .force(new Request(hash, at -> new MarkRepaid(purchase.orderId(), refundId)), result -> {});
+        .force(new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId)), result -> {});
   }
 
   private void correct(Purchase purchase) {
-    List<ShortenOrder.Left> left = List.of(new ShortenOrder.Left(0, 1));
+    List<RemoveOrderItems.RemainingQuantity> left = List.of(new RemoveOrderItems.RemainingQuantity(0, 1));
     workload
         .beside(owner)
         .update(
             new Request(
-                CanonicalHash.callId(owner.name, "correct " + purchase.orderId()),
+                DerivedIds.callId(owner.name, "correct " + purchase.orderId()),
                 at ->
-                    new ShortenOrder(
+                    new RemoveOrderItems(
                         purchase.orderId(), left, "A pie was missing", workload.nowMillis(), true)),
             () -> workload.reached(Mark.ORDER_CORRECTED),
             () -> {});
   }
 
   private void refundInDashboard(Purchase purchase) {
-    ProviderInMemory provider = workload.provider().model();
-    for (Statement page : provider.statementsOf(purchase.orderId())) {
+    InMemoryPaymentProvider provider = workload.provider().model();
+    for (ProviderStatus page : provider.statementsOf(purchase.orderId())) {
       if (provider.refundAtProvider(page.checkoutId(), 30)) {
         workload.reached(Mark.REFUNDED_IN_DASHBOARD);
       }

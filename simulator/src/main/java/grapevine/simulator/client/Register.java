@@ -1,6 +1,6 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -30,7 +30,7 @@ final class Register<T> {
   void set(
       SequentialClient writer, T value, LongFunction<Operation> facts, Consumer<Boolean> whenDone) {
     writer.update(
-        new Request(CanonicalHash.callId(name, "write " + ++sent), facts),
+        new Request(DerivedIds.callId(name, "write " + ++sent), facts),
         isDone -> {
           if (isDone) {
             lastAcknowledged.put(writer.name, value);

@@ -2,31 +2,31 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.Adjustments;
+import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.Reserved;
-import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.orders.ReservationLevel;
+import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.restaurants.StockFacts;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherFacts;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
@@ -53,7 +53,7 @@ public final class ReservationWorkload extends Workload {
   private static final String VOUCHER = "PANTRY";
   private static final long PAUSE_MICROS = 100 * Timeline.MILLI;
   private static final long LOOK_MICROS = 30 * Timeline.MILLI;
-  private static final long QUARTER = Quarter.of(1_700_020_000_000L);
+  private static final long QUARTER = QuarterHour.of(1_700_020_000_000L);
   private static final Amount SUPPLY = new Amount(6, 1, 3);
   private static final int ORDERS_MAX = 60;
   private static final long PRICE = 500;
@@ -63,7 +63,7 @@ public final class ReservationWorkload extends Workload {
       List.of(
           new SetStock(RESTAURANT, PIE, SUPPLY.portions()),
           new IssueVoucher(VOUCHER, DISCOUNT, SUPPLY.uses()),
-          new SetQuarterLimit(RESTAURANT, SUPPLY.places()));
+          new SetSlotCapacity(RESTAURANT, SUPPLY.places()));
 
   private final NothingOversold decisions;
   private final SequentialClient owner;
@@ -110,7 +110,7 @@ public final class ReservationWorkload extends Workload {
       begin();
     } else {
       owner.force(
-          new Request(CanonicalHash.callId(owner.name, "limit " + step), at -> LIMITS.get(step)),
+          new Request(DerivedIds.callId(owner.name, "limit " + step), at -> LIMITS.get(step)),
           result -> {
             if (result.isPresent()) {
               prepare(step + 1);
@@ -132,11 +132,11 @@ public final class ReservationWorkload extends Workload {
         world.replica(replica).read(this::due).orElse(List.of())) {
       if (found.isReady()) {
         AdjustReservation adjustment = found.adjustment();
-        if (adjustment.to() == Reserved.ALL && !adjustment.mayCancel()) {
+        if (adjustment.to() == ReservationLevel.ALL && !adjustment.mayCancel()) {
           require(collected.contains(adjustment.orderId()), "still in the kitchen: " + adjustment);
           excepted.add(adjustment.orderId());
         }
-        (adjustment.to() == Reserved.ALL ? takenAgain : givenBack).add(adjustment.orderId());
+        (adjustment.to() == ReservationLevel.ALL ? takenAgain : givenBack).add(adjustment.orderId());
         Optional.ofNullable(lateCooks.remove(adjustment.orderId()))
             .ifPresent(cook -> owner.after(2 * PAUSE_MICROS, cook));
         world.replica(replica).force(adjustment.toUpdate());
@@ -148,10 +148,10 @@ public final class ReservationWorkload extends Workload {
   private List<OrderQuery.FoundAdjustment> due(CommittedState state)
       throws CommittedState.Outdated {
     List<OrderQuery.FoundAdjustment> due = new ArrayList<>();
-    for (Listing listing :
-        state.listed(ListRange.all(Subjects.ofAdjustments()), Integer.MAX_VALUE)) {
+    for (WorkListEntry listing :
+        state.listed(ListRange.all(IndexKeys.ofAdjustments()), Integer.MAX_VALUE)) {
       if (orders.containsKey(listing.orderId())) {
-        OrderQuery.FoundAdjustment found = Adjustments.find(listing.orderId(), state);
+        OrderQuery.FoundAdjustment found = ReservationAdjustments.find(listing.orderId(), state);
         require(found.adjustment() != null, listing.orderId() + " is listed without a reason");
         due.add(found);
       }
@@ -167,7 +167,7 @@ public final class ReservationWorkload extends Workload {
     if (isOver || orders.size() == ORDERS_MAX) {
       return;
     }
-    Hash128 hash = CanonicalHash.callId(customer.name, "pie " + orders.size());
+    Hash128 hash = DerivedIds.callId(customer.name, "pie " + orders.size());
     PlaceOrder order = newOrder(hash, customer);
     orders.put(order.orderId(), order);
     customer.force(
@@ -177,7 +177,7 @@ public final class ReservationWorkload extends Workload {
             if (customer.dice().chance(0.7)) {
               cook(customer, order);
             }
-            move(customer, order, OrderMove.CUSTOMER_CANCELS, () -> think(customer));
+            move(customer, order, OrderTransition.CUSTOMER_CANCELS, () -> think(customer));
           } else {
             think(customer);
           }
@@ -189,10 +189,10 @@ public final class ReservationWorkload extends Workload {
     long discount = customer.dice().chance(0.5) ? DISCOUNT : 0;
     String voucher = discount == 0 ? null : VOUCHER;
     Basket.Extras extras =
-        new Basket.Extras(discount, voucher, null, new Timing(20, 0, QUARTER), null);
+        new Basket.Extras(discount, voucher, null, new OrderTiming(20, 0, QUARTER), null);
     List<QuotedLine> lines = List.of(Basket.line(PIE, PIE, pies, PRICE));
-    return new Basket(RESTAURANT, "The Pantry", Service.COLLECTION, lines)
-        .order(CanonicalHash.orderId(hash), customer.name, hash, customer.nowMillis(), extras);
+    return new Basket(RESTAURANT, "The Pantry", FulfilmentType.COLLECTION, lines)
+        .order(DerivedIds.orderId(hash), customer.name, hash, customer.nowMillis(), extras);
   }
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */
@@ -204,12 +204,12 @@ public final class ReservationWorkload extends Workload {
     Runnable finish =
         () -> {
           if (own.chance(0.9)) {
-            OrderMove last =
-                own.chance(0.1) ? OrderMove.CUSTOMER_COLLECTS : OrderMove.RESTAURANT_CANCELS;
+            OrderTransition last =
+                own.chance(0.1) ? OrderTransition.CUSTOMER_COLLECTS : OrderTransition.RESTAURANT_CANCELS;
             cook.after(PAUSE_MICROS, () -> move(cook, order, last, () -> {}));
           }
         };
-    Runnable begin = () -> move(cook, order, OrderMove.KITCHEN_STARTS, finish);
+    Runnable begin = () -> move(cook, order, OrderTransition.KITCHEN_STARTS, finish);
     if (own.chance(0.7)) {
       lateCooks.put(order.orderId(), begin);
     } else {
@@ -217,16 +217,16 @@ public final class ReservationWorkload extends Workload {
     }
   }
 
-  private void move(SequentialClient who, PlaceOrder order, OrderMove move, Runnable then) {
+  private void move(SequentialClient who, PlaceOrder order, OrderTransition move, Runnable then) {
     if (isOver) {
       return;
     }
-    if (move == OrderMove.CUSTOMER_COLLECTS) {
+    if (move == OrderTransition.CUSTOMER_COLLECTS) {
       collected.add(order.orderId());
     }
     who.update(
         new Request(
-            CanonicalHash.callId(move.name(), order.orderId()),
+            DerivedIds.callId(move.name(), order.orderId()),
             at ->
                 new OrderCommand(
                     order.orderId(), order.customerId(), move.actor(), move.command(), null, at)),
@@ -244,9 +244,9 @@ public final class ReservationWorkload extends Workload {
     for (PlaceOrder sent : orders.values()) {
       OrderQuery.GetOrder get = new OrderQuery.GetOrder(sent.orderId(), sent.customerId());
       if (finalAnswer(get) instanceof OrderQuery.FoundOrder found) {
-        Reserved kept = keptBy(found);
+        ReservationLevel kept = keptBy(found);
         taken = taken.plus(Amount.of(sent, kept));
-        if (kept == Reserved.ALL && !excepted.contains(sent.orderId())) {
+        if (kept == ReservationLevel.ALL && !excepted.contains(sent.orderId())) {
           sold = sold.plus(Amount.of(sent, kept));
         }
         stopped += isStopped(found.order()) ? 1 : 0;
@@ -259,13 +259,13 @@ public final class ReservationWorkload extends Workload {
     }
   }
 
-  private static Reserved keptBy(OrderQuery.FoundOrder found) {
+  private static ReservationLevel keptBy(OrderQuery.FoundOrder found) {
     if (!found.exactStatus().isCancelled()) {
-      return Reserved.ALL;
+      return ReservationLevel.ALL;
     }
     boolean isCooked =
         found.order().events().stream().anyMatch(event -> event.status().equals("PREPARING"));
-    return isCooked && !isStopped(found.order()) ? Reserved.PORTIONS : Reserved.NOTHING;
+    return isCooked && !isStopped(found.order()) ? ReservationLevel.PORTIONS : ReservationLevel.NOTHING;
   }
 
   private static boolean isStopped(Order order) {
@@ -286,7 +286,7 @@ public final class ReservationWorkload extends Workload {
             .orElse(0);
     int places =
         state
-            .fact(OrderFacts.quartersKey(RESTAURANT, Quarter.dayOf(QUARTER)), QuartersFact.class)
+            .fact(OrderFacts.quartersKey(RESTAURANT, QuarterHour.dayOf(QUARTER)), QuartersFact.class)
             .orElse(QuartersFact.NONE)
             .taken(QUARTER);
     Amount counted = new Amount(pies, uses, places);

@@ -2,8 +2,8 @@ package grapevine.simulator.client;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
@@ -132,8 +132,8 @@ final class Session {
         order,
         own,
         seen -> {
-          List<OrderMove> legal =
-              seen.map(it -> Write.legalMoves(it.status(), Service.COLLECTION)).orElse(List.of());
+          List<OrderTransition> legal =
+              seen.map(it -> Write.legalMoves(it.status(), FulfilmentType.COLLECTION)).orElse(List.of());
           if (legal.isEmpty()) {
             think();
           } else {

@@ -3,10 +3,10 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Author;
-import grapevine.ordering.restaurants.Drivers;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.AnswerReview;
@@ -25,16 +25,16 @@ import java.util.function.Consumer;
 /** Simulates two managers of a restaurant that has no map position. From separate devices, they choose its delivery districts and its drivers, and reply to a review. */
 final class ShopWindowWorkload extends Workload {
   static final String RESTAURANT =
-      CanonicalHash.restaurantId(CanonicalHash.callId("leeds", "open"));
+      DerivedIds.restaurantId(DerivedIds.callId("leeds", "open"));
 
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
-  private static final Hash128 REVIEW = CanonicalHash.callId("critic", "review");
+  private static final Hash128 REVIEW = DerivedIds.callId("critic", "review");
   private static final String REVIEWED =
-      CanonicalHash.orderId(CanonicalHash.callId("critic", "order"));
+      DerivedIds.orderId(DerivedIds.callId("critic", "order"));
 
   private final List<SequentialClient> managers = List.of(client("m1"), client("m2"));
   private final Register<RestaurantProfile> profile = new Register<>("the profile", null);
-  private final Register<Drivers> drivers = new Register<>("the choice of drivers", Drivers.PUBLIC);
+  private final Register<DriverPolicy> drivers = new Register<>("the choice of drivers", DriverPolicy.PUBLIC);
   private final Register<String> reply = new Register<>("the answer to the review", null);
   private boolean isReviewed;
   private int numbers;
@@ -64,11 +64,11 @@ final class ShopWindowWorkload extends Workload {
     switch (dice.between(0, 2)) {
       case 0 -> {
         RestaurantProfile next = serving("LS" + (++numbers % 99 + 1));
-        profile.set(manager, next, at -> new KitchenEdit.SetProfile(RESTAURANT, next, at), goOn);
+        profile.set(manager, next, at -> new RestaurantEdit.SetProfile(RESTAURANT, next, at), goOn);
       }
       case 1 -> {
-        Drivers next = dice.pick(List.of(Drivers.values()));
-        drivers.set(manager, next, at -> new KitchenEdit.SetDrivers(RESTAURANT, next, at), goOn);
+        DriverPolicy next = dice.pick(List.of(DriverPolicy.values()));
+        drivers.set(manager, next, at -> new RestaurantEdit.SetDrivers(RESTAURANT, next, at), goOn);
       }
       default -> answerReview(manager, goOn);
     }
@@ -116,7 +116,7 @@ final class ShopWindowWorkload extends Workload {
     drivers.requireFinal(((RestaurantQuery.FoundDrivers) chosen).drivers());
     if (isReviewed) {
       Answer review = finalAnswer(new GetReview(RESTAURANT, REVIEW.base32()));
-      ReviewPage.Said said = ((GetReview.FoundReview) review).review().answer();
+      ReviewPage.RestaurantReply said = ((GetReview.FoundReview) review).review().answer();
       reply.requireFinal(said == null ? null : said.text());
     }
   }

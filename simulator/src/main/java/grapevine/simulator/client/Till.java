@@ -1,12 +1,12 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.EventType;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A simulated point-of-sale system that has registered a webhook and is sometimes down. It must receive every order event at least once, always with the same event id, and no event for an unpaid order. It replaces the real HTTP webhook sender. */
-final class Till implements Performer {
+final class Till implements ActionPerformer {
   private static final long RETRY_MILLIS = 10_000;
   private static final long REGISTER_MICROS = 100 * Timeline.MILLI;
 
@@ -38,7 +38,7 @@ final class Till implements Performer {
   }
 
   void register() {
-    Hash128 hash = CanonicalHash.callId(client.name, "webhook");
+    Hash128 hash = DerivedIds.callId(client.name, "webhook");
     client.force(
         new Request(
             hash,
@@ -65,7 +65,7 @@ final class Till implements Performer {
   }
 
   @Override
-  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
     Task task = action.task();
     workload.checker(workload.purchase(task.subject())).checkInKitchen();
     if (client.dice().chance(0.1)) {

@@ -2,13 +2,13 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
@@ -25,26 +25,26 @@ import java.util.stream.Stream;
  * @param byTelephone whether it places an order that is accepted already
  */
 record Write(
-    String id, CallId callId, KnownOrder order, OrderMove move, String body, boolean byTelephone) {
+    String id, CallId callId, KnownOrder order, OrderTransition move, String body, boolean byTelephone) {
   /** An order that a session knows, and its owner. */
   record KnownOrder(String orderId, String owner) {}
 
   /** The moves that are legal now, without those that earlier releases do not know (R26). */
-  static List<OrderMove> legalMoves(OrderStatus from, Service service) {
-    return Stream.of(OrderMove.values())
-        .filter(move -> move != OrderMove.CUSTOMER_DECLINES && move != OrderMove.OPERATOR_CANCELS)
-        .filter(move -> OrderMove.isLegal(from, service, move.command(), move.actor()))
+  static List<OrderTransition> legalMoves(OrderStatus from, FulfilmentType service) {
+    return Stream.of(OrderTransition.values())
+        .filter(move -> move != OrderTransition.CUSTOMER_DECLINES && move != OrderTransition.OPERATOR_CANCELS)
+        .filter(move -> OrderTransition.isLegal(from, service, move.command(), move.actor()))
         .toList();
   }
 
   static Write placing(String customer, String key, String body, boolean byTelephone) {
-    Hash128 callId = CanonicalHash.callId(customer, key);
-    KnownOrder order = new KnownOrder(CanonicalHash.orderId(callId), customer);
+    Hash128 callId = DerivedIds.callId(customer, key);
+    KnownOrder order = new KnownOrder(DerivedIds.orderId(callId), customer);
     return new Write(key, callId.toCallId(), order, null, body, byTelephone);
   }
 
-  static Write moving(String session, String key, KnownOrder order, OrderMove move) {
-    Hash128 callId = CanonicalHash.callId(session, key);
+  static Write moving(String session, String key, KnownOrder order, OrderTransition move) {
+    Hash128 callId = DerivedIds.callId(session, key);
     return new Write(key, callId.toCallId(), order, move, HistoryEvent.WriteInvoked.NO_BODY, false);
   }
 
@@ -79,7 +79,7 @@ record Write(
     QuotedLine burger = Basket.line("burger", "Burger", 1, AttemptLog.priceAt(atMillis));
     Basket.Extras note =
         new Basket.Extras(0, null, body, null, null, null, null, byTelephone ? true : null);
-    return new Basket("dh1-3le-burger", "The Bun", Service.COLLECTION, List.of(burger))
+    return new Basket("dh1-3le-burger", "The Bun", FulfilmentType.COLLECTION, List.of(burger))
         .order(order.orderId(), order.owner(), new Hash128(0, requestHash()), atMillis, note);
   }
 }

@@ -3,22 +3,22 @@ package grapevine.simulator.disk;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.Paying;
+import grapevine.ordering.orders.PaymentState;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.MemberId;
@@ -77,7 +77,7 @@ final class CommittedOrders {
   }
 
   private boolean isPaidOnline(String orderId) {
-    return CanonicalHash.callIdOf(orderId)
+    return DerivedIds.callIdOf(orderId)
         .map(facts::get)
         .flatMap(Fact::operation)
         .filter(operation -> operation instanceof PlaceOrder order && order.paysOnline())
@@ -120,10 +120,10 @@ final class CommittedOrders {
   private static boolean isPossible(CallId callId, Operation operation) {
     if (operation instanceof PlaceOrder order) {
       Hash128 hash = Hash128.of(callId);
-      return CanonicalHash.orderId(hash).equals(order.orderId()) && order.customerId() != null;
+      return DerivedIds.orderId(hash).equals(order.orderId()) && order.customerId() != null;
     }
     return operation instanceof OrderEvent
-        && CanonicalHash.parseOrderId(operation.orderId()).isPresent();
+        && DerivedIds.parseOrderId(operation.orderId()).isPresent();
   }
 
   /** Returns the index that an order's facts are read from; empty for a fact without effect. */
@@ -138,7 +138,7 @@ final class CommittedOrders {
   }
 
   private Answer order(OrderQuery.GetOrder get, Safety safety) {
-    return CanonicalHash.parseOrderId(get.orderId())
+    return DerivedIds.parseOrderId(get.orderId())
         .map(hash -> facts.get(hash.toCallId()))
         .filter(fact -> isOrderOf(get.viewer().customerId(), fact))
         .<Answer>map(fact -> found(fact, safety))
@@ -175,18 +175,18 @@ final class CommittedOrders {
     }
     events.add(
         new Order.Event(status.publicName(), at, events.isEmpty() ? "customer" : "restaurant"));
-    TreeMap<ValueRow, HandOver> handOvers =
+    TreeMap<ValueRow, AssignDriver> handOvers =
         new TreeMap<>(Comparator.comparingLong(ValueRow::lamport).thenComparing(ValueRow::callId));
     TreeMap<Integer, Integer> left = new TreeMap<>();
     for (Fact given : commandsOfOrder.getOrDefault(placed.orderId(), new TreeSet<>(BY_TIME))) {
       isSettled &= isSettled(given, safety);
-      if (given.operation.orElseThrow() instanceof ShortenOrder shorten) {
+      if (given.operation.orElseThrow() instanceof RemoveOrderItems shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
         events.add(shorten.event());
       } else if (given.operation.get() instanceof AdjustReservation adjust) {
         status = status.join(OrderStatus.CANCELLED_BY_RESTAURANT);
         events.add(adjust.event());
-      } else if (given.operation.get() instanceof HandOver handOver) {
+      } else if (given.operation.get() instanceof AssignDriver handOver) {
         handOvers.put(given.row, handOver);
         events.add(handOver.event());
       } else {
@@ -196,7 +196,7 @@ final class CommittedOrders {
       }
     }
     Order order =
-        Order.of(placed, Paying.NOT_ONLINE, status, isSettled, safety.durability, events)
+        Order.of(placed, PaymentState.NOT_ONLINE, status, isSettled, safety.durability, events)
             .withLeft(left);
     String driver = handOvers.isEmpty() ? null : handOvers.lastEntry().getValue().driver();
     order = driver == null ? order : order.withCourier(driver, null, true);

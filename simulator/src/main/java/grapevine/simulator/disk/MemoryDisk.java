@@ -116,7 +116,7 @@ public final class MemoryDisk extends JournalInMemory {
         return before.get();
       }
       deciding = record;
-      ForcedRules.Ruling ruling =
+      ForcedRules.Outcome ruling =
           ForcedRules.decide(record.callId(), record.update().operation(), this);
       Decision decision =
           new Decision(record.update().requestHash(), Payload.of(Json.bytes(ruling.result())));

@@ -1,6 +1,6 @@
 package grapevine.simulator.disk;
 
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Reads the lists of open orders from the committed state of a simulated disk, using the production code. */
 public interface OpenLists {
-  <T> T read(CommittedStates.Reading<T> reading);
+  <T> T read(CommittedStateSource.Reading<T> reading);
 
   /** How many rows wait to be written to the tables. Always 0 on a disk that has no tables. */
   default int unwrittenRows() {
@@ -23,7 +23,7 @@ public interface OpenLists {
   static OpenLists inMemory(Supplier<CommittedState> newest) {
     return new OpenLists() {
       @Override
-      public <T> T read(CommittedStates.Reading<T> reading) {
+      public <T> T read(CommittedStateSource.Reading<T> reading) {
         try {
           return reading.of(newest.get());
         } catch (CommittedState.Outdated impossible) {

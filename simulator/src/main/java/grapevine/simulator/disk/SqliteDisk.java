@@ -4,7 +4,7 @@ import grapevine.database.ClusterRestore;
 import grapevine.database.QueryReader;
 import grapevine.database.ReplicaDatabase;
 import grapevine.database.SnapshotInstall;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
@@ -131,7 +131,7 @@ public final class SqliteDisk implements Disk {
     public OpenLists lists() {
       return new OpenLists() {
         @Override
-        public <T> T read(CommittedStates.Reading<T> reading) {
+        public <T> T read(CommittedStateSource.Reading<T> reading) {
           return reader.newest(reading);
         }
 

@@ -1,11 +1,11 @@
 package grapevine.simulator.disk;
 
-import grapevine.ordering.answer.CommittedStates;
-import grapevine.ordering.answer.QueryAnswering;
+import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.OrderingState;
@@ -53,9 +53,9 @@ public final class StateDisk extends JournalInMemory {
   }
 
   private final class OpenValue extends Opened implements OpenLists {
-    private final QueryAnswering answering =
-        new QueryAnswering(
-            me, CatalogueQueries.builtIn(), new RestaurantMemory(), ProviderMode.OFFLINE);
+    private final QueryEngine answering =
+        new QueryEngine(
+            me, CatalogueQueries.builtIn(), new QueryCaches(), OpenDataMode.OFFLINE);
     private ReadView committed = view();
 
     @Override
@@ -91,7 +91,7 @@ public final class StateDisk extends JournalInMemory {
     }
 
     @Override
-    public <T> T read(CommittedStates.Reading<T> reading) {
+    public <T> T read(CommittedStateSource.Reading<T> reading) {
       return OpenLists.inMemory(() -> new CommittedState(WrittenRows.NONE, committed))
           .read(reading);
     }

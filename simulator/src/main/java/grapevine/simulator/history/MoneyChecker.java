@@ -4,9 +4,9 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.Statement.Refunded;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param pages the provider's statement for each page that was opened for the order
  */
-public record MoneyChecker(Purchase purchase, List<Statement> pages) {
+public record MoneyChecker(Purchase purchase, List<ProviderStatus> pages) {
   private static final String PAID_TWICE = "paid-twice";
   private static final String WITHOUT_FOOD = "paid-without-food";
   private static final String DOUBLED = "refund-doubled";
@@ -144,7 +144,7 @@ public record MoneyChecker(Purchase purchase, List<Statement> pages) {
   }
 
   private long takenPence() {
-    return pages.stream().mapToLong(Statement::takenPence).sum();
+    return pages.stream().mapToLong(ProviderStatus::takenPence).sum();
   }
 
   private long automaticPence() {

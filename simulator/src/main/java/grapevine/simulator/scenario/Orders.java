@@ -3,16 +3,16 @@ package grapevine.simulator.scenario;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
-import grapevine.ordering.cluster.RaiseLevel;
-import grapevine.ordering.erasure.AskErasure;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -40,7 +40,7 @@ final class Orders {
   private final Map<CallId, String> keys = new LinkedHashMap<>();
 
   CallId callId(String key) {
-    Hash128 hash = CanonicalHash.callId(CUSTOMER, key);
+    Hash128 hash = DerivedIds.callId(CUSTOMER, key);
     CallId callId = hash.toCallId();
     keys.put(callId, key);
     return callId;
@@ -81,7 +81,7 @@ final class Orders {
 
   private static Operation place(String key, String customer, long pricePence, long atMillis) {
     List<QuotedLine> lines = List.of(Basket.line("i1", key, 1, pricePence));
-    return new Basket("r1", "The Restaurant", Service.COLLECTION, lines)
+    return new Basket("r1", "The Restaurant", FulfilmentType.COLLECTION, lines)
         .order(orderId(key), customer, new Hash128(0, 1), atMillis, Basket.Extras.NONE);
   }
 
@@ -97,24 +97,24 @@ final class Orders {
 
   /** Creates the forced update that raises the feature level. */
   Payload raise(int level) {
-    return Payload.of(Json.bytes(new RaiseLevel(level)));
+    return Payload.of(Json.bytes(new RaiseFeatureLevel(level)));
   }
 
   /** Creates the forced update that begins to erase the customer. */
   Payload erase() {
-    return Payload.of(Json.bytes(new AskErasure(ERASURE, Scope.ofGuest(CUSTOMER), NOON_MILLIS)));
+    return Payload.of(Json.bytes(new RequestErasure(ERASURE, ErasureScope.ofGuest(CUSTOMER), NOON_MILLIS)));
   }
 
   String decided(Payload payload) {
     ForcedResult result = Json.read(payload.bytes(), ForcedResult.class);
-    if (result.equals(ForcedResult.OVERTAKEN)) {
+    if (result.equals(ForcedResult.SUPERSEDED)) {
       return "overtaken";
     }
     return result instanceof ForcedResult.Done ? "yes" : "taken";
   }
 
   private static String orderId(String key) {
-    return CanonicalHash.orderId(CanonicalHash.callId(CUSTOMER, key));
+    return DerivedIds.orderId(DerivedIds.callId(CUSTOMER, key));
   }
 
   Payload query(String key) {
@@ -125,7 +125,7 @@ final class Orders {
   /** Returns the key of the order that a query asks for. */
   String keyOf(Payload query) {
     OrderQuery.GetOrder asked = (OrderQuery.GetOrder) Json.read(query.bytes(), Query.class);
-    Hash128 hash = CanonicalHash.parseOrderId(asked.orderId()).orElseThrow();
+    Hash128 hash = DerivedIds.parseOrderId(asked.orderId()).orElseThrow();
     return keyOf(hash.toCallId());
   }
 

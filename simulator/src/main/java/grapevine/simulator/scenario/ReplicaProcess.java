@@ -1,6 +1,6 @@
 package grapevine.simulator.scenario;
 
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;
@@ -94,7 +94,7 @@ final class ReplicaProcess {
     return disk.reply(answer);
   }
 
-  <T> T read(CommittedStates.Reading<T> reading) {
+  <T> T read(CommittedStateSource.Reading<T> reading) {
     return disk.lists().read(reading);
   }
 

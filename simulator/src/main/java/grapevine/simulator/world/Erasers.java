@@ -2,7 +2,7 @@ package grapevine.simulator.world;
 
 import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;
@@ -100,7 +100,7 @@ public final class Erasers {
       isPurging = false;
     }
 
-    private <T> T read(CommittedStates.Reading<T> reading) {
+    private <T> T read(CommittedStateSource.Reading<T> reading) {
       return machine.read(reading).orElseThrow();
     }
 

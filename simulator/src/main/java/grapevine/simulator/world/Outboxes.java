@@ -1,9 +1,9 @@
 package grapevine.simulator.world;
 
 import grapevine.common.Json;
-import grapevine.ordering.Causes;
+import grapevine.ordering.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Outbox;
@@ -11,7 +11,7 @@ import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxReader;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.protocol.Outcome;
@@ -38,7 +38,7 @@ public final class Outboxes {
   private final World world;
   private final WallClock clock;
   private final SimulatedProvider provider;
-  private final Function<PaymentProvider, Map<Task.Kind, Performer>> performers;
+  private final Function<PaymentProvider, Map<Task.Kind, ActionPerformer>> performers;
   private final Consumer<ProviderCall> calls;
   private final Consumer<Task> tries;
   private final Consumer<Mark> reached;
@@ -59,7 +59,7 @@ public final class Outboxes {
       World world,
       WallClock clock,
       SimulatedProvider provider,
-      Function<PaymentProvider, Map<Task.Kind, Performer>> performers,
+      Function<PaymentProvider, Map<Task.Kind, ActionPerformer>> performers,
       Consumer<ProviderCall> calls,
       Consumer<Task> tries,
       Consumer<Mark> reached) {
@@ -107,7 +107,7 @@ public final class Outboxes {
   }
 
   /** The outbox of one process. */
-  private final class Job implements CommittedStates {
+  private final class Job implements CommittedStateSource {
     private final ReplicaMachine machine;
     private final int epoch;
     private final Outbox outbox;
@@ -119,7 +119,7 @@ public final class Outboxes {
       this.outbox =
           new Outbox(
               machine.member(), ++runs, performers.apply(provider.model()).keySet(), settings());
-      this.reader = new OutboxReader(outbox, Causes.ALL);
+      this.reader = new OutboxReader(outbox, OutboxTriggers.ALL);
     }
 
     @Override

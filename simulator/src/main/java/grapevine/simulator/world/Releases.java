@@ -5,7 +5,7 @@ import grapevine.common.release.ClusterFeatureLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.FeatureLevelUpgrade;
 import grapevine.ordering.Operation;
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -214,7 +214,7 @@ public final class Releases implements Probe {
   }
 
   private static void raise(ReplicaMachine replica, int level) {
-    Update update = new RaiseLevel(level).toUpdate();
+    Update update = new RaiseFeatureLevel(level).toUpdate();
     replica.callItself(new ReplicaCall.ForcedCall(0, update, DEADLINE_TICKS));
   }
 
@@ -238,7 +238,7 @@ public final class Releases implements Probe {
   public void decided(MemberId replica, LogRecord record, Value.Decision decision) {
     if (isMixed
         && Json.readOwn(record.update().operation().bytes(), Operation.class)
-            instanceof RaiseLevel raise) {
+            instanceof RaiseFeatureLevel raise) {
       decided.put(replica, raise.to());
     }
   }

@@ -1,12 +1,12 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.simulator.check.ProviderCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Runs one attempt at an outbox action with the production code, but without a thread. That code blocks on the payment provider, and the simulator cannot block. So the attempt is interrupted at each new call, and is replayed from the start when the response arrives. The replay gets the same values and responses as before. */
-final class ReplayedTry implements PaymentProvider, CommittedStates {
+final class ReplayedTry implements PaymentProvider, CommittedStateSource {
   private final Function<ReplayedTry, Attempt> performer;
-  private final CommittedStates states;
+  private final CommittedStateSource states;
   // Readings, answers and failures, in the sequence in which the performer got them.
   private final List<Object> got = new ArrayList<>();
   private int next;
@@ -31,7 +31,7 @@ final class ReplayedTry implements PaymentProvider, CommittedStates {
     }
   }
 
-  ReplayedTry(Function<ReplayedTry, Attempt> performer, CommittedStates states) {
+  ReplayedTry(Function<ReplayedTry, Attempt> performer, CommittedStateSource states) {
     this.performer = performer;
     this.states = states;
   }
@@ -67,35 +67,35 @@ final class ReplayedTry implements PaymentProvider, CommittedStates {
   }
 
   @Override
-  public Statement open(Checkout checkout, String key) throws Failure {
-    return (Statement) call(ProviderCall.Kind.OPEN, checkout, null, to -> to.open(checkout, key));
+  public ProviderStatus open(Checkout checkout, String key) throws Failure {
+    return (ProviderStatus) call(ProviderCall.Kind.OPEN, checkout, null, to -> to.open(checkout, key));
   }
 
   @Override
-  public Statement read(Checkout checkout, String checkoutId) throws Failure {
-    return (Statement)
+  public ProviderStatus read(Checkout checkout, String checkoutId) throws Failure {
+    return (ProviderStatus)
         call(ProviderCall.Kind.READ, checkout, null, to -> to.read(checkout, checkoutId));
   }
 
   @Override
-  public Statement release(Checkout checkout, Statement openOrHeld, String key) throws Failure {
+  public ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure {
     ProviderCall.Kind kind =
-        openOrHeld.stage() == Statement.Stage.OPEN
+        openOrHeld.stage() == ProviderStatus.Stage.OPEN
             ? ProviderCall.Kind.CLOSE
             : ProviderCall.Kind.RELEASE;
-    return (Statement) call(kind, checkout, null, to -> to.release(checkout, openOrHeld, key));
+    return (ProviderStatus) call(kind, checkout, null, to -> to.release(checkout, openOrHeld, key));
   }
 
   @Override
-  public Statement take(Checkout checkout, Statement held, long pence, String key) throws Failure {
-    return (Statement)
+  public ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key) throws Failure {
+    return (ProviderStatus)
         call(ProviderCall.Kind.TAKE, checkout, null, to -> to.take(checkout, held, pence, key));
   }
 
   @Override
-  public Statement refund(Checkout checkout, Statement taken, Refund refund, String key)
+  public ProviderStatus refund(Checkout checkout, ProviderStatus taken, Refund refund, String key)
       throws Failure {
-    return (Statement)
+    return (ProviderStatus)
         call(
             ProviderCall.Kind.REFUND,
             checkout,
@@ -104,9 +104,9 @@ final class ReplayedTry implements PaymentProvider, CommittedStates {
   }
 
   @Override
-  public Extract list(String account, Extract.Of what, long sinceMillis, String after)
+  public ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after)
       throws Failure {
-    return (Extract)
+    return (ProviderListPage)
         call(ProviderCall.Kind.READ, null, null, to -> to.list(account, what, sinceMillis, after));
   }
 

@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.CallId;
@@ -168,7 +168,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   }
 
   /** Reads the committed state. Empty unless the process runs. */
-  public <T> Optional<T> read(CommittedStates.Reading<T> reading) {
+  public <T> Optional<T> read(CommittedStateSource.Reading<T> reading) {
     return state == null ? Optional.empty() : Optional.of(openDisk.lists().read(reading));
   }
 

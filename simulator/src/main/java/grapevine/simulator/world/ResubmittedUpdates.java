@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.erasure.Forgotten;
+import grapevine.ordering.erasure.ResubmissionFilter;
 import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -18,7 +18,7 @@ final class ResubmittedUpdates {
   private static final int DEADLINE_TICKS = 100;
 
   private final ArrayDeque<LogRecord> left = new ArrayDeque<>();
-  private final Forgotten forgotten = new Forgotten();
+  private final ResubmissionFilter forgotten = new ResubmissionFilter();
   // The number of the call for the first update; 0 if there is none.
   private long call;
 

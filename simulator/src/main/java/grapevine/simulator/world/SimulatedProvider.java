@@ -1,24 +1,24 @@
 package grapevine.simulator.world;
 
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.ordering.payments.ProviderInMemory;
-import grapevine.ordering.payments.ProviderInMemory.Mishap;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
+import grapevine.ordering.payments.InMemoryPaymentProvider.Fault;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.ProviderCall;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A simulated payment provider: {@link ProviderInMemory} behind an unreliable network. It drops requests and responses, stores errors, hangs, and executes requests long after their callers have timed out. Authorizations expire, refunds fail, and idempotency keys are forgotten. */
+/** A simulated payment provider: {@link InMemoryPaymentProvider} behind an unreliable network. It drops requests and responses, stores errors, hangs, and executes requests long after their callers have timed out. Authorizations expire, refunds fail, and idempotency keys are forgotten. */
 public final class SimulatedProvider {
   private static final long DELAY_MICROS = 3 * Timeline.MILLI;
   private static final long LATE_MICROS = 700 * Timeline.MILLI;
   private static final long TIMEOUT_MILLIS = 20_000;
   private static final long STILL_EVERY_MICROS = 8 * Timeline.SECOND;
 
-  private final ProviderInMemory model;
+  private final InMemoryPaymentProvider model;
   private final WallClock clock;
   private final Dice dice;
 
@@ -41,22 +41,22 @@ public final class SimulatedProvider {
   }
 
   public SimulatedProvider(WallClock clock, Dice dice) {
-    this.model = new ProviderInMemory(clock::nowMillis);
+    this.model = new InMemoryPaymentProvider(clock::nowMillis);
     this.clock = clock;
     this.dice = dice;
 
     model.onChange(orderId -> webhooks.changed(orderId, isFailingARefund));
   }
 
-  public ProviderInMemory model() {
+  public InMemoryPaymentProvider model() {
     return model;
   }
 
   /** Serves this cluster from now on. Calls of an earlier one are lost. */
   public void serve(World next, Webhooks newWebhooks, Consumer<Mark> newReached) {
-    for (ProviderInMemory.Entry entry : model.ledger()) {
+    for (InMemoryPaymentProvider.Entry entry : model.ledger()) {
       // Their ends were planned on the earlier timeline.
-      Statement page = entry.statement();
+      ProviderStatus page = entry.statement();
       page.refunds()
           .forEach(made -> model.endRefund(page.checkoutId(), made.id(), Refund.State.DONE));
     }
@@ -114,7 +114,7 @@ public final class SimulatedProvider {
               // Some answers trickle in for longer than a lease lasts.
               long back = dice.around(dice.chance(mishaps / 2) ? LATE_MICROS : DELAY_MICROS);
               after(back, () -> whenDone.accept(answer));
-            } else if (call.kind() != ProviderCall.Kind.READ && answer instanceof Statement) {
+            } else if (call.kind() != ProviderCall.Kind.READ && answer instanceof ProviderStatus) {
               reached.accept(
                   delay < timeoutMicros ? Mark.PROVIDER_ANSWER_LOST : Mark.DONE_AFTER_TIMEOUT);
             }
@@ -138,36 +138,36 @@ public final class SimulatedProvider {
   }
 
   private Object carryOut(ProviderCall call) {
-    Mishap mishap = mishapOf(call);
+    Fault mishap = mishapOf(call);
     model.nextWrite(mishap);
     try {
       Object answer = call.body().at(model);
       world.note("bank", "answers " + call + ":", answer);
       if (call.refund() != null) {
-        endLater((Statement) answer, call.refund());
+        endLater((ProviderStatus) answer, call.refund());
       }
       return answer;
     } catch (PaymentProvider.Failure failure) {
       world.note("bank", "fails " + call + ":", mishap + " " + failure.getMessage());
-      if (!failure.isRefusal() && mishap == Mishap.NONE) {
+      if (!failure.isRefusal() && mishap == Fault.NONE) {
         reached.accept(Mark.STORED_ERROR_REPEATED);
       }
       return failure;
     }
   }
 
-  private Mishap mishapOf(ProviderCall call) {
+  private Fault mishapOf(ProviderCall call) {
     // The reason of a refusal, such as a dispute, lasts longer than any call.
     if (call.refund() != null && dice.fork(call.toString()).chance(0.1)) {
-      return Mishap.REFUND_REFUSED;
+      return Fault.REFUND_REFUSED;
     }
     if (dice.chance(mishaps)) {
-      return dice.chance(0.5) ? Mishap.ERROR_BEFORE : Mishap.ERROR_AFTER;
+      return dice.chance(0.5) ? Fault.ERROR_BEFORE : Fault.ERROR_AFTER;
     }
-    return call.refund() != null && dice.chance(0.3) ? Mishap.REFUND_PENDING : Mishap.NONE;
+    return call.refund() != null && dice.chance(0.3) ? Fault.REFUND_PENDING : Fault.NONE;
   }
 
-  private void endLater(Statement taken, Refund refund) {
+  private void endLater(ProviderStatus taken, Refund refund) {
     boolean fails = dice.chance(0.15);
     after(
         dice.around(LATE_MICROS / 2),

@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -243,7 +243,7 @@ public final class World implements AutoCloseable {
   }
 
   /** Reads the committed state of each replica manager that has one. */
-  public <T> Stream<T> readAll(CommittedStates.Reading<T> reading) {
+  public <T> Stream<T> readAll(CommittedStateSource.Reading<T> reading) {
     return replicas.values().stream().flatMap(replica -> replica.read(reading).stream());
   }
 

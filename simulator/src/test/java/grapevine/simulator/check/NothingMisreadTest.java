@@ -2,7 +2,7 @@ package grapevine.simulator.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -13,7 +13,7 @@ class NothingMisreadTest {
 
   private final NothingMisread checker = new NothingMisread();
   private final LogRecord rise =
-      new LogRecord(new Dot(MemberId.FORCED, 1), new RaiseLevel(2).toUpdate());
+      new LogRecord(new Dot(MemberId.FORCED, 1), new RaiseFeatureLevel(2).toUpdate());
 
   @Test
   void a_process_may_get_operations_that_it_knows() {

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.Reserved;
+import grapevine.ordering.orders.ReservationLevel;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -41,40 +41,40 @@ class NothingOversoldTest {
   @BeforeEach
   void sell_the_pie_again() {
     decide(ann, DONE);
-    decide(adjust(ann, 1, Reserved.NOTHING, false), DONE);
+    decide(adjust(ann, 1, ReservationLevel.NOTHING, false), DONE);
     decide(bob, DONE);
   }
 
   @Test
   void a_reopened_order_is_refused_what_another_has() {
-    decide(adjust(ann, 2, Reserved.ALL, true), SOLD_OUT);
+    decide(adjust(ann, 2, ReservationLevel.ALL, true), SOLD_OUT);
     assertThat(checker.takenAt(forced)).isEqualTo(new Amount(1, 0, 1));
     assertThat(checker.takenAt(2)).isEqualTo(Amount.NONE);
   }
 
   @Test
   void a_reopened_order_does_not_share() {
-    assertViolates("reservations", () -> decide(adjust(ann, 2, Reserved.ALL, true), DONE));
+    assertViolates("reservations", () -> decide(adjust(ann, 2, ReservationLevel.ALL, true), DONE));
   }
 
   @Test
   void food_that_has_left_the_kitchen_excuses_no_other_order() {
-    decide(adjust(bob, 1, Reserved.NOTHING, false), DONE);
+    decide(adjust(bob, 1, ReservationLevel.NOTHING, false), DONE);
     decide(order("cat"), DONE);
-    decide(adjust(ann, 2, Reserved.ALL, false), DONE);
+    decide(adjust(ann, 2, ReservationLevel.ALL, false), DONE);
     assertThat(checker.takenAt(forced).portions()).isEqualTo(2);
-    assertViolates("reservations", () -> decide(adjust(bob, 2, Reserved.ALL, true), DONE));
+    assertViolates("reservations", () -> decide(adjust(bob, 2, ReservationLevel.ALL, true), DONE));
   }
 
   @Test
   void what_is_left_is_not_refused() {
-    decide(adjust(bob, 1, Reserved.NOTHING, false), DONE);
+    decide(adjust(bob, 1, ReservationLevel.NOTHING, false), DONE);
     assertViolates("reservations", () -> decide(order("cat"), SOLD_OUT));
   }
 
   @Test
   void an_adjustment_of_an_earlier_turn_changes_nothing() {
-    decide(adjust(ann, 1, Reserved.ALL, true), DONE);
+    decide(adjust(ann, 1, ReservationLevel.ALL, true), DONE);
     assertThat(checker.takenAt(forced).portions()).isEqualTo(1);
   }
 
@@ -89,21 +89,21 @@ class NothingOversoldTest {
   }
 
   private static AdjustReservation adjust(
-      PlaceOrder order, int turn, Reserved to, boolean mayCancel) {
+      PlaceOrder order, int turn, ReservationLevel to, boolean mayCancel) {
     return new AdjustReservation(order.orderId(), turn, to, new TreeMap<>(), mayCancel, 1);
   }
 
   private static PlaceOrder order(String customer) {
-    Hash128 hash = CanonicalHash.callId(customer, "pie");
+    Hash128 hash = DerivedIds.callId(customer, "pie");
     List<QuotedLine> lines = List.of(new QuotedLine("pie", "pie", 1, 500, 500, List.of()));
     return new PlaceOrder(
-        CanonicalHash.orderId(hash),
+        DerivedIds.orderId(hash),
         customer,
         hash,
         1,
         "pantry",
         "The Pantry",
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         lines,
         500,

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.answer.RowsInMemory;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Test;
 
 /** Invariant 30. The real lists are given other rows than the checker, so that they are wrong. */
 class SameAsScanTest {
-  private static final Hash128 KEY = CanonicalHash.callId("ann", "soup");
-  private static final String ORDER = CanonicalHash.orderId(KEY);
+  private static final Hash128 KEY = DerivedIds.callId("ann", "soup");
+  private static final String ORDER = DerivedIds.orderId(KEY);
   private static final LogRecord PLACED = placed(KEY, 1000);
-  private static final LogRecord ACCEPTED = moved(2, 2, OrderMove.RESTAURANT_ACCEPTS, 2000);
-  private static final LogRecord CANCELLED = moved(3, 3, OrderMove.CUSTOMER_CANCELS, 3000);
-  private static final LogRecord COOKING = moved(4, 4, OrderMove.KITCHEN_STARTS, 4000);
+  private static final LogRecord ACCEPTED = moved(2, 2, OrderTransition.RESTAURANT_ACCEPTS, 2000);
+  private static final LogRecord CANCELLED = moved(3, 3, OrderTransition.CUSTOMER_CANCELS, 3000);
+  private static final LogRecord COOKING = moved(4, 4, OrderTransition.KITCHEN_STARTS, 4000);
 
   private final List<OrderStatus> changes = new ArrayList<>();
   private final SameAsScan checker = new SameAsScan((before, after) -> changes.add(after.status()));
@@ -68,7 +68,7 @@ class SameAsScanTest {
   @Test
   void an_order_at_another_place_is_a_violation() {
     start(rm1, disk);
-    execute(placed(CanonicalHash.callId("ann", "bread"), 1500));
+    execute(placed(DerivedIds.callId("ann", "bread"), 1500));
     disk.put(placed(KEY, 1900));
     assertViolates("same-as-scan", () -> rm1.apply(PLACED).commit());
   }
@@ -77,9 +77,9 @@ class SameAsScanTest {
   void the_smaller_variant_counts() {
     start(rm1, disk);
     execute(PLACED, ACCEPTED, CANCELLED);
-    rm1.reconcile(moved(3, 9, OrderMove.KITCHEN_STARTS, 3000)).commit();
+    rm1.reconcile(moved(3, 9, OrderTransition.KITCHEN_STARTS, 3000)).commit();
     assertViolates(
-        "same-as-scan", () -> rm1.reconcile(moved(3, 1, OrderMove.KITCHEN_STARTS, 3000)).commit());
+        "same-as-scan", () -> rm1.reconcile(moved(3, 1, OrderTransition.KITCHEN_STARTS, 3000)).commit());
   }
 
   @Test
@@ -138,13 +138,13 @@ class SameAsScanTest {
         new CallId(key.high(), key.low()),
         1,
         new PlaceOrder(
-            CanonicalHash.orderId(key),
+            DerivedIds.orderId(key),
             "ann",
             key,
             atMillis,
             "diner",
             "The Diner",
-            Service.DELIVERY,
+            FulfilmentType.DELIVERY,
             null,
             lines,
             500,
@@ -166,7 +166,7 @@ class SameAsScanTest {
             null));
   }
 
-  private static LogRecord moved(long callId, long lamport, OrderMove move, long atMillis) {
+  private static LogRecord moved(long callId, long lamport, OrderTransition move, long atMillis) {
     return record(
         new CallId(0, callId),
         lamport,

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.Actor;
-import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -35,7 +35,7 @@ class DiskAgreementTest {
   private static final int ORDERS_MOVED = 4;
   private static final int ORDERS_READ = 10;
   private static final List<String> CUSTOMERS = List.of(CUSTOMER, "g-bob");
-  private static final List<OrderMove> MOVES = List.of(OrderMove.values());
+  private static final List<OrderTransition> MOVES = List.of(OrderTransition.values());
   private static final List<MemberId> ORIGINS = List.of(ME, OTHER, new MemberId("rm3", 33));
 
   @TempDir Path parent;
@@ -124,7 +124,7 @@ class DiskAgreementTest {
       return Samples.place(key, customer, atMillis, random.nextLong(500, 503));
     }
     if (what < 16) {
-      OrderMove move = MOVES.get(random.nextInt(MOVES.size()));
+      OrderTransition move = MOVES.get(random.nextInt(MOVES.size()));
       String order = "k" + random.nextInt(ORDERS_MOVED);
       return Samples.command(order, move.actor(), move.command(), atMillis);
     }

@@ -2,9 +2,9 @@ package grapevine.simulator.disk;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -46,12 +46,12 @@ final class Samples {
   }
 
   static CallId callId(String key) {
-    Hash128 hash = CanonicalHash.callId(CUSTOMER, key);
+    Hash128 hash = DerivedIds.callId(CUSTOMER, key);
     return new CallId(hash.high(), hash.low());
   }
 
   static String orderId(String key) {
-    return CanonicalHash.orderId(CanonicalHash.callId(CUSTOMER, key));
+    return DerivedIds.orderId(DerivedIds.callId(CUSTOMER, key));
   }
 
   static Payload place(String key, String customer, long placedAtMillis, long totalPence) {
@@ -65,7 +65,7 @@ final class Samples {
                 placedAtMillis,
                 "r1",
                 "Pizza Place",
-                Service.COLLECTION,
+                FulfilmentType.COLLECTION,
                 null,
                 List.of(line),
                 totalPence,

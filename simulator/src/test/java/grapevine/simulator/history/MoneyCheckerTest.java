@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
-import grapevine.ordering.payments.Statement.Refunded;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,16 +60,16 @@ class MoneyCheckerTest {
     assertThatCode(checker(open())::checkInKitchen).doesNotThrowAnyException();
   }
 
-  private MoneyChecker checker(Statement... pages) {
+  private MoneyChecker checker(ProviderStatus... pages) {
     return new MoneyChecker(purchase, List.of(pages));
   }
 
-  private static Statement open() {
-    return new Statement("cs", Stage.OPEN, "url", null, 0, List.of(), null);
+  private static ProviderStatus open() {
+    return new ProviderStatus("cs", Stage.OPEN, "url", null, 0, List.of(), null);
   }
 
-  private static Statement taken(long pence, Refunded... refunds) {
-    return new Statement("cs", Stage.TAKEN, null, "pi", pence, List.of(refunds), null);
+  private static ProviderStatus taken(long pence, Refunded... refunds) {
+    return new ProviderStatus("cs", Stage.TAKEN, null, "pi", pence, List.of(refunds), null);
   }
 
   private static Refunded refund(String id, long pence) {

@@ -15,20 +15,20 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.Standing;
+import grapevine.ordering.accounts.AccountStatus;
 import grapevine.ordering.accounts.UniqueName;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +74,8 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
       @JsonUnwrapped Shown account,
       String createdAt,
       boolean deleted,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Approval approval,
-      Map<String, Job> jobs) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) CourierApproval approval,
+      Map<String, StaffRole> jobs) {}
 
   record Decision(@JsonProperty(required = true) boolean approved) {}
 
@@ -97,7 +97,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
 
   private CompletableFuture<Reply> create(
       ClusterCall call, UniqueName name, Role role, PasswordHash hash) {
-    String id = CanonicalHash.accountId(call.callId());
+    String id = DerivedIds.accountId(call.callId());
     boolean isApproved =
         role == Role.COURIER && operators.isOperator(call) && call.level() >= FeatureLevel.SIXTH;
     return NewName.key(call, NameKind.ACCOUNT, name, id)
@@ -209,7 +209,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
   }
 
   private static Listed listed(Account account) {
-    Standing standing = account.standingOrFirst();
+    AccountStatus standing = account.standingOrFirst();
     return new Listed(
         shown(account),
         Rfc3339.ofMillis(account.createdAtMillis()),

@@ -10,15 +10,15 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,8 +73,8 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
-      Link.Purpose purpose,
-      Job job,
+      OneTimeLink.Purpose purpose,
+      StaffRole job,
       String restaurantId,
       String restaurantName,
       String account,
@@ -113,23 +113,23 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
                                             ProblemCode.OUTCOME_UNKNOWN.refused()))));
   }
 
-  private CompletableFuture<UseLink> operation(ClusterCall call, String id, Link link, Use body) {
+  private CompletableFuture<RedeemLink> operation(ClusterCall call, String id, OneTimeLink link, Use body) {
     long now = call.nowMillis();
     if (body.password() == null) {
       String account = call.viewer().accountId();
       if (account == null || !link.suits(call.viewer().role())) {
         throw ProblemCode.FIELD_INVALID.refusedAt("/password", whatIsMissing(link, account));
       }
-      return CompletableFuture.completedFuture(new UseLink(id, now, null, account, null));
+      return CompletableFuture.completedFuture(new RedeemLink(id, now, null, account, null));
     }
     call.request().giveUpPlace();
-    if (link.purpose() == Link.Purpose.RESET) {
+    if (link.purpose() == OneTimeLink.Purpose.RESET) {
       return passwords
           .hash(body.password())
-          .thenApply(hash -> new UseLink(id, now, null, null, hash));
+          .thenApply(hash -> new RedeemLink(id, now, null, null, hash));
     }
     UniqueName name = NewName.parse(body.name() == null ? "" : body.name());
-    String account = CanonicalHash.accountId(call.callId());
+    String account = DerivedIds.accountId(call.callId());
     return passwords
         .hash(body.password())
         .thenCompose(
@@ -139,11 +139,11 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
                         key ->
                             new CreateAccount(
                                 account, name.shown(), key, link.role(), hash, null, now)))
-        .thenApply(created -> new UseLink(id, now, created, null, null));
+        .thenApply(created -> new RedeemLink(id, now, created, null, null));
   }
 
-  private static String whatIsMissing(Link link, String account) {
-    if (link.purpose() == Link.Purpose.RESET) {
+  private static String whatIsMissing(OneTimeLink link, String account) {
+    if (link.purpose() == OneTimeLink.Purpose.RESET) {
       return "Choose a new password.";
     }
     return account == null
@@ -151,7 +151,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
         : "This link is not for the account that is logged in. Choose a name and a password.";
   }
 
-  private void forget(UseLink done, AccountQuery.FoundLink found) {
+  private void forget(RedeemLink done, AccountQuery.FoundLink found) {
     Optional.ofNullable(done.accountId())
         .or(() -> Optional.ofNullable(found.link().accountId()))
         .ifPresent(calls.sessions()::changed);
@@ -162,7 +162,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
   }
 
   private static String idOf(String secret) {
-    return Link.idOf(secret.strip().toLowerCase(Locale.ROOT));
+    return OneTimeLink.idOf(secret.strip().toLowerCase(Locale.ROOT));
   }
 
   private static CompletableFuture<AccountQuery.FoundLink> find(ClusterCall call, String id) {
@@ -181,7 +181,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
   }
 
   private static CompletableFuture<Reply> shown(ClusterCall call, AccountQuery.FoundLink found) {
-    Link link = found.link();
+    OneTimeLink link = found.link();
     CompletableFuture<String> restaurant =
         link.restaurantId() == null
             ? CompletableFuture.completedFuture(null)

@@ -13,8 +13,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -36,13 +36,13 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
   /**
    * @param account the name of the account whose password is reset
    */
-  record Wanted(Link.Purpose purpose, String restaurantId, Job job, String account) {
+  record Wanted(OneTimeLink.Purpose purpose, String restaurantId, StaffRole job, String account) {
     Wanted {
       Bounds.present("purpose", purpose);
-      boolean isStaff = purpose == Link.Purpose.STAFF;
-      require("restaurantId", restaurantId, isStaff, isStaff || purpose == Link.Purpose.OWNER);
+      boolean isStaff = purpose == OneTimeLink.Purpose.STAFF;
+      require("restaurantId", restaurantId, isStaff, isStaff || purpose == OneTimeLink.Purpose.OWNER);
       require("job", job, isStaff, isStaff);
-      require("account", account, purpose == Link.Purpose.RESET, purpose == Link.Purpose.RESET);
+      require("account", account, purpose == OneTimeLink.Purpose.RESET, purpose == OneTimeLink.Purpose.RESET);
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.optional("account", account, Bounds.NAME_CHARS);
     }
@@ -64,7 +64,7 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
   private CompletableFuture<Reply> issue(ClusterCall call) {
     Wanted body = call.body(Wanted.class);
     String secret = signer.linkSecret(call.callId());
-    String id = Link.idOf(secret);
+    String id = OneTimeLink.idOf(secret);
     return allowed(call, body)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> requireRestaurant(call, body))
@@ -86,7 +86,7 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
   }
 
   private CompletableFuture<Void> allowed(ClusterCall call, Wanted body) {
-    if (body.purpose() == Link.Purpose.STAFF) {
+    if (body.purpose() == OneTimeLink.Purpose.STAFF) {
       return operators.require(call, Permission.OWN, body.restaurantId());
     }
     operators.require(call);
@@ -99,18 +99,18 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
         : call.ask(new RestaurantQuery.GetRestaurant(body.restaurantId(), call.nowMillis()));
   }
 
-  private CompletableFuture<Link> link(ClusterCall call, Wanted body) {
+  private CompletableFuture<OneTimeLink> link(ClusterCall call, Wanted body) {
     String issuer = operators.hasCredential(call) ? null : call.viewer().accountId();
-    if (body.purpose() != Link.Purpose.RESET) {
+    if (body.purpose() != OneTimeLink.Purpose.RESET) {
       long expiry = call.nowMillis() + INVITATION_LIFE.toMillis();
       return CompletableFuture.completedFuture(
-          new Link(body.purpose(), body.restaurantId(), body.job(), null, null, issuer, expiry));
+          new OneTimeLink(body.purpose(), body.restaurantId(), body.job(), null, null, issuer, expiry));
     }
     long expiry = call.nowMillis() + RESET_LIFE.toMillis();
     return AccountApi.living(call, body.account())
         .thenApply(
             account ->
-                new Link(
+                new OneTimeLink(
                     body.purpose(),
                     null,
                     null,
@@ -120,7 +120,7 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
                     expiry));
   }
 
-  private static String whyNot(Link.Purpose purpose) {
+  private static String whyNot(OneTimeLink.Purpose purpose) {
     return switch (purpose) {
       case SET_UP ->
           "The cluster has an operator already. Log in as one, or make a link with the purpose OPERATOR.";

@@ -12,7 +12,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
@@ -66,7 +66,7 @@ record OwnerApi(CallHandler calls, OperatorRights operators) {
     boolean isOperator = account.filter(found -> found.role() == Role.OPERATOR).isPresent();
     return call.whenOn(isOperator ? FeatureLevel.SIXTH : FeatureLevel.FIRST)
         .thenCompose(
-            ready -> ForcedCall.decide(call, body, new GiveRestaurant(restaurantId, accountId)))
+            ready -> ForcedCall.decide(call, body, new SetRestaurantOwner(restaurantId, accountId)))
         .thenApply(
             done ->
                 Reply.json(

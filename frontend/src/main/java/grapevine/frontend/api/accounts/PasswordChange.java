@@ -11,7 +11,7 @@ import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Session;
-import grapevine.ordering.accounts.Standing;
+import grapevine.ordering.accounts.AccountStatus;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ record PasswordChange(SessionChecks sessions, Passwords passwords, LoginAttempts
       ClusterCall call, Body body, Session session, Account account) {
     call.request().giveUpPlace();
     Optional<PasswordHash> hash = Optional.of(account.passwordHash());
-    Standing standing = account.standingOrFirst();
+    AccountStatus standing = account.standingOrFirst();
     return passwords
         .isRight(body.oldPassword(), hash)
         .thenCompose(

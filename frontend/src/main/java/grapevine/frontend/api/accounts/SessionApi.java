@@ -11,18 +11,18 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ record SessionApi(
     LoginRequest {
       boolean isThere = name != null && password != null;
       if (!isThere
-          || TypedText.length(name) > Bounds.NAME_CHARS
+          || TextCleaner.length(name) > Bounds.NAME_CHARS
           || password.length() > Bounds.NOTE_CHARS) {
         throw new IllegalArgumentException("name and password are required, and must not be long");
       }
@@ -71,7 +71,7 @@ record SessionApi(
       AccountApi.Shown account,
       String expiresAt,
       List<String> restaurants,
-      Map<String, Job> jobs,
+      Map<String, StaffRole> jobs,
       Map<String, List<Permission>> permissions,
       boolean deliversForAll) {}
 
@@ -147,7 +147,7 @@ record SessionApi(
 
   private static CompletableFuture<List<String>> restaurants(ClusterCall call) {
     return call.viewer().canOwn()
-        ? call.ask(new AccountQuery.GetOwned(call.viewer().accountId()))
+        ? call.ask(new AccountQuery.GetOwnedRestaurants(call.viewer().accountId()))
             .thenApply(seen -> seen.answer().restaurantIds())
         : CompletableFuture.completedFuture(List.of());
   }
@@ -174,7 +174,7 @@ record SessionApi(
   }
 
   private static Hash128 endHash(ApiRequest request, Session session) {
-    return CanonicalHash.requestHash(request.path(), session.id().getBytes(StandardCharsets.UTF_8));
+    return DerivedIds.requestHash(request.path(), session.id().getBytes(StandardCharsets.UTF_8));
   }
 
   /** So that pages need no copy of the table. */

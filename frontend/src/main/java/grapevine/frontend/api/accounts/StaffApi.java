@@ -13,10 +13,10 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Employee;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ record StaffApi(CallHandler calls) {
         .delete(STAFF + "/{name}", calls.repeatableWrite(call -> set(call, null)));
   }
 
-  record Post(Job job) {
+  record Post(StaffRole job) {
     Post {
       Bounds.present("job", job);
     }
@@ -56,7 +56,7 @@ record StaffApi(CallHandler calls) {
   /**
    * @param job null to remove the person
    */
-  private CompletableFuture<Reply> set(ClusterCall call, Job job) {
+  private CompletableFuture<Reply> set(ClusterCall call, StaffRole job) {
     String id = PathIds.restaurant(call.request());
     return CallerRights.require(call, Permission.OWN, id)
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
@@ -64,7 +64,7 @@ record StaffApi(CallHandler calls) {
         .thenCompose(
             account -> {
               requirePossible(account, id, job);
-              SetJob operation = new SetJob(id, account.id(), job);
+              SetStaffRole operation = new SetStaffRole(id, account.id(), job);
               return ForcedCall.decide(call, operation, operation)
                   .thenRun(() -> calls.sessions().changed(account.id()));
             })
@@ -75,13 +75,13 @@ record StaffApi(CallHandler calls) {
   /**
    * A mistyped name must not let a stranger into the kitchen, so only couriers are added by name.
    */
-  private static void requirePossible(Account account, String restaurantId, Job job) {
-    if (job == Job.DRIVER && account.role() != Role.COURIER) {
+  private static void requirePossible(Account account, String restaurantId, StaffRole job) {
+    if (job == StaffRole.DRIVER && account.role() != Role.COURIER) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/job", "A driver needs a courier's account. Send a driver's link.");
     }
     if (job != null
-        && job != Job.DRIVER
+        && job != StaffRole.DRIVER
         && !account.standingOrFirst().jobs().containsKey(restaurantId)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/job", "Managers and cooks join by a link. Send one.");

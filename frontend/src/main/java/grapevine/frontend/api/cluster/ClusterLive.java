@@ -9,7 +9,7 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Token;
@@ -89,7 +89,7 @@ final class ClusterLive {
   private CompletableFuture<Reply> follow(ApiRequest request) {
     request.parameters().requireOnly(List.of());
     String orderId = PathIds.order(request);
-    Hash128 hash = CanonicalHash.parseOrderId(orderId).orElseThrow();
+    Hash128 hash = DerivedIds.parseOrderId(orderId).orElseThrow();
     String path = String.format("/internal/calls/%016x%016x", hash.high(), hash.low());
     if (!followed.tryAcquire()) {
       throw ProblemCode.OVERLOADED.refused();

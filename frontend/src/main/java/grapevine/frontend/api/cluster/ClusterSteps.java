@@ -7,7 +7,7 @@ import grapevine.common.Hash128;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +78,7 @@ final class ClusterSteps {
   /** Replaces a call id, from which the order id can be made, by a part of the order id. */
   private static void tag(JsonNode named) {
     if (named instanceof ObjectNode object && object.has("update")) {
-      String orderId = CanonicalHash.orderId(Hash128.ofHex(object.get("update").asText()));
+      String orderId = DerivedIds.orderId(Hash128.ofHex(object.get("update").asText()));
       object.put("update", orderId.substring(TAG_FROM, TAG_TO));
     }
   }

@@ -13,8 +13,8 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
-import grapevine.ordering.text.TypedEmail;
-import grapevine.ordering.text.TypedOrigin;
+import grapevine.ordering.text.EmailParser;
+import grapevine.ordering.text.OriginParser;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -80,7 +80,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
     if (typed == null || typed.isBlank()) {
       return typed == null ? null : "";
     }
-    return TypedOrigin.parse(typed)
+    return OriginParser.parse(typed)
         .orElseThrow(
             () ->
                 ProblemCode.FIELD_INVALID.refusedAt(
@@ -93,7 +93,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
       return typed == null ? null : "";
     }
     try {
-      return TypedEmail.parse(typed);
+      return EmailParser.parse(typed);
     } catch (IllegalArgumentException e) {
       throw ProblemCode.FIELD_INVALID.refusedAt("/mailFrom", e.getMessage());
     }

@@ -7,8 +7,8 @@ import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.orders.PlaceOrderApi;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Service;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import java.util.List;
@@ -40,13 +40,13 @@ record TestOrders(CallHandler calls) {
 
   private PlaceOrder facts(Hash128 callId, String customerId) {
     return new PlaceOrder(
-        CanonicalHash.orderId(callId),
+        DerivedIds.orderId(callId),
         customerId,
         REQUEST,
         calls.nowMillis(),
         RESTAURANT,
         NAME,
-        Service.COLLECTION,
+        FulfilmentType.COLLECTION,
         null,
         List.of(new QuotedLine("nothing", "Nothing", 1, 0, 0, List.of())),
         0,

@@ -5,7 +5,7 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.StartTelling;
+import grapevine.ordering.orders.StartNotifications;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,10 +40,10 @@ public final class OwnOrders {
   }
 
   private static CompletableFuture<?> start(ClusterCall call, Order order) {
-    Hash128 id = StartTelling.callIdOf(order.id());
+    Hash128 id = StartNotifications.callIdOf(order.id());
     return call.update(
         id,
         id,
-        new StartTelling(order.id(), OrderStatus.valueOf(order.status()), call.nowMillis()));
+        new StartNotifications(order.id(), OrderStatus.valueOf(order.status()), call.nowMillis()));
   }
 }

@@ -12,7 +12,7 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -66,7 +66,7 @@ record ClaimApi(CallHandler calls) {
       throw ProblemCode.NOT_ALLOWED.refused("This delivery is for the restaurant's own drivers.");
     }
     boolean isMine = courier.equals(found.courier());
-    if (!isMine && (found.service() != Service.DELIVERY || found.status().isFinal())) {
+    if (!isMine && (found.service() != FulfilmentType.DELIVERY || found.status().isFinal())) {
       throw Problem.of(ProblemCode.ILLEGAL_MOVE)
           .with("orderStatus", found.status().publicName())
           .refused();

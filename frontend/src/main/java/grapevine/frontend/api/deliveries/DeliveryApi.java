@@ -15,12 +15,12 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
-import grapevine.ordering.text.TypedDistricts;
+import grapevine.ordering.text.ParsedDistricts;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +61,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
 
   /** The area of some districts, as they were typed. */
   public static CompletableFuture<OfferArea> districts(ClusterCall call, String typed) {
-    TypedDistricts read = TypedDistricts.of(typed);
+    ParsedDistricts read = ParsedDistricts.of(typed);
     if (read.unread() != null) {
       throw QueryParameters.refusal(read.complaint());
     }
@@ -140,14 +140,14 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
    * @param districts null if the area has a centre
    */
   private record Offers(
-      @JsonUnwrapped ShownOrder.Page page,
+      @JsonUnwrapped OrderResponse.Page page,
       @JsonInclude(JsonInclude.Include.NON_NULL) List<String> districts) {}
 
   private CompletableFuture<Reply> offers(
       ClusterCall call, OfferArea area, int limit, String cursor) {
     List<String> districts = area.centre() == null ? area.districts() : null;
     return call.ask(new DeliveryQuery.ListOffersNear(area, limit, cursor, calls.nowMillis()))
-        .thenApply(seen -> ShownOrder.of(seen.answer(), seen.durability()))
+        .thenApply(seen -> OrderResponse.of(seen.answer(), seen.durability()))
         .thenApply(page -> Reply.json(200, new Offers(page, districts)));
   }
 

@@ -15,19 +15,19 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.restaurants.Drivers;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ record DriverApi(CallHandler calls) {
         .post("/v1/orders/{id}/take-back", calls.write(DriverApi::takeBack));
   }
 
-  record Choice(Drivers drivers) {
+  record Choice(DriverPolicy drivers) {
     Choice {
       Bounds.present("drivers", drivers);
     }
@@ -72,7 +72,7 @@ record DriverApi(CallHandler calls) {
                     new RestaurantQuery.GetDrivers(id), found -> new Shown(id, found.drivers())));
   }
 
-  private record Shown(String restaurantId, Drivers drivers) {}
+  private record Shown(String restaurantId, DriverPolicy drivers) {}
 
   private static CompletableFuture<Reply> choose(ClusterCall call) {
     Choice body = call.body(Choice.class);
@@ -81,7 +81,7 @@ record DriverApi(CallHandler calls) {
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
         .thenCompose(
             known ->
-                call.update(body, new KitchenEdit.SetDrivers(id, body.drivers(), call.nowMillis())))
+                call.update(body, new RestaurantEdit.SetDrivers(id, body.drivers(), call.nowMillis())))
         .thenApply(acknowledged -> Reply.json(200, new Shown(id, body.drivers())));
   }
 
@@ -96,7 +96,7 @@ record DriverApi(CallHandler calls) {
                             // With the id, because the hash of a name would outlive its erasure.
                             call.update(
                                 new To(driver),
-                                new HandOver(
+                                new AssignDriver(
                                     order.id(), driver, Actor.RESTAURANT, call.nowMillis()))))
         .thenCompose(acknowledged -> OrderApi.changed(call));
   }
@@ -132,7 +132,7 @@ record DriverApi(CallHandler calls) {
                     call.update(
                         call.callIdOfStep("hand-over"),
                         call.requestHash(body),
-                        new HandOver(found.orderId(), null, by, call.nowMillis())))
+                        new AssignDriver(found.orderId(), null, by, call.nowMillis())))
             .thenApply(acknowledged -> null);
   }
 
@@ -147,7 +147,7 @@ record DriverApi(CallHandler calls) {
                 throw ProblemCode.NOT_ALLOWED.refused(Permission.COOK.rule());
               }
               OrderStatus status = found.exactStatus();
-              if (found.order().service() != Service.DELIVERY
+              if (found.order().service() != FulfilmentType.DELIVERY
                   || status == OrderStatus.PLACED
                   || status.isFinal()
                   || status.compareTo(last) > 0) {
@@ -169,7 +169,7 @@ record DriverApi(CallHandler calls) {
             seen ->
                 Optional.ofNullable(seen.answer().account())
                     .filter(
-                        account -> account.standingOrFirst().jobs().get(restaurantId) == Job.DRIVER)
+                        account -> account.standingOrFirst().jobs().get(restaurantId) == StaffRole.DRIVER)
                     .orElseThrow(
                         () ->
                             ProblemCode.FIELD_INVALID.refusedAt(

@@ -17,11 +17,11 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.ErasureScope;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
       }
       if (orderIds != null) {
         orderIds =
-            Bounds.list("orderIds", orderIds, Scope.IDS_MAX).stream()
+            Bounds.list("orderIds", orderIds, ErasureScope.IDS_MAX).stream()
                 .map(id -> Bounds.required("orderIds", id, Bounds.ID_CHARS).strip())
                 .toList();
         if (orderIds.isEmpty()) {
@@ -89,11 +89,11 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
   private record Page(List<Shown> items, String nextCursor) {}
 
   /** What the caller's own guest id or session opens. */
-  static Scope ownScope(ClusterCall call) {
+  static ErasureScope ownScope(ClusterCall call) {
     Viewer viewer = call.viewer();
     return viewer.accountId() == null
-        ? Scope.ofGuest(viewer.customerId())
-        : Scope.ofAccount(viewer.accountId());
+        ? ErasureScope.ofGuest(viewer.customerId())
+        : ErasureScope.ofAccount(viewer.accountId());
   }
 
   /** Answers a retry. By then the session can have ended, and the name can be gone. */
@@ -120,7 +120,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
   }
 
   /** No hash of the request is kept, because it would allow a guess at the name. */
-  private CompletableFuture<Boolean> isSame(ClusterCall call, Wish wish, Scope first) {
+  private CompletableFuture<Boolean> isSame(ClusterCall call, Wish wish, ErasureScope first) {
     if (wish.isOwn()) {
       return CompletableFuture.completedFuture(first.equals(ownScope(call)));
     }
@@ -146,7 +146,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
     return call.body(Wish.class);
   }
 
-  private CompletableFuture<Scope> scope(ClusterCall call, Wish wish) {
+  private CompletableFuture<ErasureScope> scope(ClusterCall call, Wish wish) {
     if (!wish.isOwn()) {
       operators.require(call);
       return call.ask(wish.toQuery()).thenApply(seen -> seen.answer().scope());
@@ -171,7 +171,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
   }
 
   private CompletableFuture<FoundErasure> begin(
-      ClusterCall call, Scope scope, ErasureQuery.Checked checked) {
+      ClusterCall call, ErasureScope scope, ErasureQuery.ScopeCheckResult checked) {
     if (checked.open() != null) {
       return CompletableFuture.completedFuture(checked.open());
     }
@@ -194,8 +194,8 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
         .thenApply(ClusterCall.Seen::answer);
   }
 
-  private static CompletableFuture<Void> force(ClusterCall call, Scope scope) {
-    return ForcedCall.decide(call, scope, new AskErasure(idOf(call), scope, call.nowMillis()));
+  private static CompletableFuture<Void> force(ClusterCall call, ErasureScope scope) {
+    return ForcedCall.decide(call, scope, new RequestErasure(idOf(call), scope, call.nowMillis()));
   }
 
   private CompletableFuture<Reply> show(ClusterCall call) {

@@ -14,9 +14,9 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.erasure.ErasureQuery;
-import grapevine.ordering.erasure.PersonalData;
-import grapevine.ordering.erasure.PersonalData.Part;
-import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.erasure.PersonalDataPage;
+import grapevine.ordering.erasure.PersonalDataPage.Part;
+import grapevine.ordering.erasure.ErasureScope;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,8 +55,8 @@ public final class PersonalDataApi {
       Stream.of(Part.values()).forEach(part -> parts.put(part, new LinkedHashMap<>()));
     }
 
-    void add(PersonalData page) {
-      for (PersonalData.Item item : page.items()) {
+    void add(PersonalDataPage page) {
+      for (PersonalDataPage.Item item : page.items()) {
         parts.get(item.part()).putIfAbsent(item.id(), new RawValue(item.json()));
         chars += item.json().length();
       }
@@ -110,7 +110,7 @@ public final class PersonalDataApi {
                                 .thenApply(noted -> reply)));
   }
 
-  private CompletableFuture<Reply> read(ClusterCall call, Scope scope) {
+  private CompletableFuture<Reply> read(ClusterCall call, ErasureScope scope) {
     Export export = new Export();
     return page(call, scope, null, export)
         .thenCompose(
@@ -130,15 +130,15 @@ public final class PersonalDataApi {
   }
 
   private static CompletableFuture<Reply> rest(
-      ClusterCall call, Scope scope, PersonalData.Place after, Export export) {
+      ClusterCall call, ErasureScope scope, PersonalDataPage.Cursor after, Export export) {
     return after == null
         ? CompletableFuture.completedFuture(export.toReply(call.nowMillis()))
         : page(call, scope, after, export).thenCompose(next -> rest(call, scope, next, export));
   }
 
   /** Adds a page, and gives the place of the next one, or null. */
-  private static CompletableFuture<PersonalData.Place> page(
-      ClusterCall call, Scope scope, PersonalData.Place after, Export export) {
+  private static CompletableFuture<PersonalDataPage.Cursor> page(
+      ClusterCall call, ErasureScope scope, PersonalDataPage.Cursor after, Export export) {
     return call.ask(new ErasureQuery.GetPersonalData(scope, after))
         .thenApply(
             seen -> {

@@ -19,13 +19,13 @@ import grapevine.frontend.watch.LiveStreams;
 import grapevine.frontend.watch.OpeningQueue;
 import grapevine.frontend.watch.Watch;
 import grapevine.ordering.Query;
-import grapevine.ordering.Subjects;
-import grapevine.ordering.Watched;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.messages.MessageQuery;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderView;
@@ -76,7 +76,7 @@ public final class WatchApi {
   }
 
   private CompletableFuture<Reply> orders(ApiRequest request) {
-    Watched.Board board = OrderApi.board(request);
+    WatchTarget.KitchenBoard board = OrderApi.board(request);
     return whole(request, "orders", call -> checkBoard(call, board));
   }
 
@@ -96,7 +96,7 @@ public final class WatchApi {
   }
 
   private CompletableFuture<Reply> whole(
-      ApiRequest request, String event, Function<ClusterCall, CompletableFuture<Watched>> check) {
+      ApiRequest request, String event, Function<ClusterCall, CompletableFuture<WatchTarget>> check) {
     return open(
         request, List.of(call -> check.apply(call).thenApply(it -> Watch.whole(event, it))));
   }
@@ -134,14 +134,14 @@ public final class WatchApi {
     }
     String kind = parts.length == 2 && !parts[0].equals("messages") ? parts[0] + ":" : name;
     String id = parts[parts.length - 1];
-    CompletableFuture<Watched> thing =
+    CompletableFuture<WatchTarget> thing =
         switch (kind) {
           case "order:" -> checkOrder(call, PathIds.order(id));
-          case "orders:" -> checkBoard(call, board(id, Watched.Status.OPEN));
-          case "later:" -> checkBoard(call, board(id, Watched.Status.LATER));
+          case "orders:" -> checkBoard(call, board(id, WatchTarget.Status.OPEN));
+          case "later:" -> checkBoard(call, board(id, WatchTarget.Status.LATER));
           case "offers" -> checkOffers(call, Watch.OFFERS_MAX);
           case "own:" -> checkOwnOffers(call, PathIds.restaurant(id));
-          case "claimed" -> checkClaimed(call, Watched.LIST_MAX);
+          case "claimed" -> checkClaimed(call, WatchTarget.LIST_MAX);
           case "messages" -> checkMessages(call, false, Query.DEFAULT_LIMIT);
           case "messages:unread" -> checkMessages(call, true, Query.DEFAULT_LIMIT);
           default -> throw QueryParameters.refusal(KINDS);
@@ -149,8 +149,8 @@ public final class WatchApi {
     return thing.thenApply(it -> Watch.changes(name, it));
   }
 
-  private static Watched.Board board(String restaurantId, Watched.Status status) {
-    return new Watched.Board(PathIds.restaurant(restaurantId), status, Watched.LIST_MAX);
+  private static WatchTarget.KitchenBoard board(String restaurantId, WatchTarget.Status status) {
+    return new WatchTarget.KitchenBoard(PathIds.restaurant(restaurantId), status, WatchTarget.LIST_MAX);
   }
 
   private CompletableFuture<Reply> open(ApiRequest request, List<Wish> wishes) {
@@ -177,32 +177,32 @@ public final class WatchApi {
   // Each check makes the query that a GET would make. So the refusals are the same, and the
   // caller's token is known to be one that the cluster can cover.
 
-  private static CompletableFuture<Watched> checkOrder(ClusterCall call, String orderId) {
+  private static CompletableFuture<WatchTarget> checkOrder(ClusterCall call, String orderId) {
     return call.ask(new OrderQuery.GetOrder(orderId, call.viewer()))
         .thenApply(
             seen ->
-                new Watched.OneOrder(
+                new WatchTarget.OneOrder(
                     seen.answer().order().id(),
                     OrderView.of(call.viewer(), seen.answer().actors())));
   }
 
-  private static CompletableFuture<Watched> checkBoard(ClusterCall call, Watched.Board board) {
+  private static CompletableFuture<WatchTarget> checkBoard(ClusterCall call, WatchTarget.KitchenBoard board) {
     CallerRights.requireAccount(call);
     // Without a time, so that thousands of kitchens do not all have their past takings added up.
-    return call.ask(new OrderQuery.ListInbox(board.restaurantId(), call.viewer(), true, 1, null))
+    return call.ask(new OrderQuery.ListKitchenOrders(board.restaurantId(), call.viewer(), true, 1, null))
         .thenApply(seen -> board);
   }
 
-  private static CompletableFuture<Watched> checkOffers(ClusterCall call, int limit) {
+  private static CompletableFuture<WatchTarget> checkOffers(ClusterCall call, int limit) {
     CallerRights.requireApprovedCourier(call);
-    return checkClaimed(call, limit).thenApply(own -> new Watched.Offers(limit));
+    return checkClaimed(call, limit).thenApply(own -> new WatchTarget.Offers(limit));
   }
 
-  private static CompletableFuture<Watched> checkOwnOffers(ClusterCall call, String restaurantId) {
+  private static CompletableFuture<WatchTarget> checkOwnOffers(ClusterCall call, String restaurantId) {
     CallerRights.require(
         call, call.viewer().drivesFor(restaurantId), "This is for the restaurant's own drivers.");
     return checkClaimed(call, 1)
-        .thenApply(own -> new Watched.OffersOf(restaurantId, Watch.OFFERS_MAX));
+        .thenApply(own -> new WatchTarget.RestaurantOffers(restaurantId, Watch.OFFERS_MAX));
   }
 
   private CompletableFuture<OfferArea> checkArea(ClusterCall call, String postcode, String metres) {
@@ -212,13 +212,13 @@ public final class WatchApi {
     return deliveryApi.area(call, postcode, within);
   }
 
-  private static CompletableFuture<Watched> checkClaimed(ClusterCall call, int limit) {
+  private static CompletableFuture<WatchTarget> checkClaimed(ClusterCall call, int limit) {
     String courier = CallerRights.requireCourier(call);
     return call.ask(new DeliveryQuery.ListClaimed(courier, 1, null))
-        .thenApply(seen -> new Watched.Claimed(courier, limit, call.viewer().rights()));
+        .thenApply(seen -> new WatchTarget.ClaimedDeliveries(courier, limit, call.viewer().rights()));
   }
 
-  private static CompletableFuture<Watched> checkMessages(
+  private static CompletableFuture<WatchTarget> checkMessages(
       ClusterCall call, boolean isUnread, int limit) {
     CallerRights.requireAccount(call);
     Viewer viewer = call.viewer();
@@ -226,20 +226,20 @@ public final class WatchApi {
     return call.ask(
             new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null, call.loggedIn()))
         .thenApply(
-            ordered -> new Watched.AnswerTo(inbox, inboxes(viewer, ordered.answer().page())));
+            ordered -> new WatchTarget.QueryTarget(inbox, inboxes(viewer, ordered.answer().page())));
   }
 
   /** The inboxes to watch. Restaurants where the customer orders later are found by the checks. */
   private static List<Long> inboxes(Viewer viewer, OrderPage ordered) {
     List<Long> keys = new ArrayList<>();
-    String own = Threads.inboxOf(viewer.accountId());
-    keys.add(Subjects.ofInbox(own));
-    keys.add(Subjects.ofReads(own));
+    String own = ThreadNames.inboxOf(viewer.accountId());
+    keys.add(IndexKeys.ofInbox(own));
+    keys.add(IndexKeys.ofReads(own));
     if (viewer.deliversForAll()) {
-      keys.add(Subjects.ofInbox(Threads.TO_COURIERS));
+      keys.add(IndexKeys.ofInbox(ThreadNames.TO_COURIERS));
     }
     ordered.items().stream()
-        .map(order -> Subjects.ofInbox(Threads.toCustomersOf(order.restaurantId())))
+        .map(order -> IndexKeys.ofInbox(ThreadNames.toCustomersOf(order.restaurantId())))
         .distinct()
         .forEach(keys::add);
     return keys;

@@ -13,16 +13,16 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.accounts.EndResetLinks;
+import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.contacts.SetEmail;
-import grapevine.ordering.mail.Addressee;
-import grapevine.ordering.mail.Hindrance;
+import grapevine.ordering.mail.HashedRecipient;
+import grapevine.ordering.mail.UnsentReason;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.Recipient;
-import grapevine.ordering.mail.RequestMail;
-import grapevine.ordering.text.TypedEmail;
+import grapevine.ordering.mail.RequestConfirmationMail;
+import grapevine.ordering.text.EmailParser;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,7 +41,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
     Given {
       Bounds.present("email", email);
       try {
-        email = TypedEmail.parse(email);
+        email = EmailParser.parse(email);
       } catch (IllegalArgumentException e) {
         throw new InvalidFieldException("email", e.getMessage());
       }
@@ -59,7 +59,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(boolean mailIsOn, String email, boolean confirmed, KeptBack keptBack) {}
 
-  private record KeptBack(Hindrance cause, String detail, String at) {}
+  private record KeptBack(UnsentReason cause, String detail, String at) {}
 
   static CompletableFuture<MailQuery.FoundRecipient> find(ClusterCall call, String person) {
     return call.whenOn(FeatureLevel.SIXTH)
@@ -77,7 +77,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
   /** Makes the body's address the caller's own, and asks for a mail to it. */
   CompletableFuture<Void> mail(ClusterCall call, boolean isTest) {
     String email = call.body(Given.class).email();
-    Addressee to = new Addressee(person(call), keys.hashes(email), network(call));
+    HashedRecipient to = new HashedRecipient(person(call), keys.hashes(email), network(call));
     return own(call)
         .thenApply(EmailApi::requireOn)
         .thenCompose(before -> write(call, before, email))
@@ -86,7 +86,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
                 ForcedCall.decide(
                     call,
                     to.hashes(),
-                    new RequestMail(call.callId(), to, isTest, call.nowMillis())));
+                    new RequestConfirmationMail(call.callId(), to, isTest, call.nowMillis())));
   }
 
   private CompletableFuture<Reply> set(ClusterCall call) {
@@ -131,7 +131,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
     }
     // A hash of the request would let anybody test a guess of the name in its path.
     Hash128 callId = call.callIdOfStep("reset-links");
-    return call.force(callId, callId, new EndResetLinks(person(call)))
+    return call.force(callId, callId, new RevokeResetLinks(person(call)))
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 

@@ -11,12 +11,12 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.mail.ConfirmAddress;
+import grapevine.ordering.mail.ConfirmEmailAddress;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailQuery;
-import grapevine.ordering.mail.OrderNews;
+import grapevine.ordering.mail.OrderStatusText;
 import grapevine.ordering.mail.Recipient;
-import grapevine.ordering.mail.StopMail;
+import grapevine.ordering.mail.SetMailOptOut;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -80,11 +80,11 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
     String orderId = subjectOf(secret);
     require(MailKeys.isSame(keys.orderSecret(orderId), secret));
     return call.whenOn(FeatureLevel.SIXTH)
-        .thenCompose(ready -> call.askIfKnown(new MailQuery.GetOrderNews(orderId)))
+        .thenCompose(ready -> call.askIfKnown(new MailQuery.GetOrderStatusText(orderId)))
         .thenApply(
             seen -> {
               require(seen.isPresent());
-              OrderNews news = seen.get().answer().news();
+              OrderStatusText news = seen.get().answer().news();
               require(
                   call.nowMillis() - Rfc3339.toMillis(news.receipt().placedAt())
                       < ORDER_LINK_MILLIS);
@@ -108,7 +108,7 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
                   .thenCompose(
                       right ->
                           ForcedCall.decide(
-                              call, hashes, new ConfirmAddress(person, hashes, call.nowMillis())));
+                              call, hashes, new ConfirmEmailAddress(person, hashes, call.nowMillis())));
             })
         .thenApply(done -> Reply.json(200, Map.of("confirmed", true)));
   }
@@ -131,7 +131,7 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
     Stop body = call.body(Stop.class);
     String mailbox = subjectOf(body.secret());
     require(MailKeys.isSame(keys.stopSecret(mailbox), body.secret()));
-    StopMail operation = new StopMail(mailbox, body.stopped());
+    SetMailOptOut operation = new SetMailOptOut(mailbox, body.stopped());
     return ForcedCall.decide(call, operation, operation)
         .thenApply(done -> Reply.json(200, Map.of("stopped", body.stopped())));
   }

@@ -8,11 +8,11 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.mail.AccountMail;
 import grapevine.ordering.mail.MailKeys;
-import grapevine.ordering.mail.RequestReset;
-import grapevine.ordering.text.TypedEmail;
+import grapevine.ordering.mail.RequestPasswordReset;
+import grapevine.ordering.text.EmailParser;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,7 +34,7 @@ record ResetApi(CallHandler calls, MailKeys keys) {
 
   private CompletableFuture<Reply> ask(ClusterCall call) {
     Wanted body = call.body(Wanted.class);
-    String linkId = Link.idOf(keys.resetSecret(AccountMail.taskId(call.callId())));
+    String linkId = OneTimeLink.idOf(keys.resetSecret(AccountMail.taskId(call.callId())));
     return EmailApi.own(call)
         .thenApply(EmailApi::requireOn)
         .thenCompose(on -> AccountApi.find(call, body.name()))
@@ -46,7 +46,7 @@ record ResetApi(CallHandler calls, MailKeys keys) {
                 ForcedCall.decide(
                     call,
                     "",
-                    new RequestReset(
+                    new RequestPasswordReset(
                         call.callId(), id, addressIn(body.name()), linkId, call.nowMillis())))
         .thenApply(done -> Reply.json(200, Map.of("asked", true)));
   }
@@ -54,7 +54,7 @@ record ResetApi(CallHandler calls, MailKeys keys) {
   /** The keyed hash of the address. Null if the text is none: then it can only be a name. */
   private String addressIn(String typed) {
     try {
-      return keys.hashes(TypedEmail.parse(typed)).address();
+      return keys.hashes(EmailParser.parse(typed)).address();
     } catch (IllegalArgumentException e) {
       return null;
     }

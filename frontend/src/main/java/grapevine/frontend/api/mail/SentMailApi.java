@@ -10,7 +10,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.mail.AccountMail;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.telling.Telling;
+import grapevine.ordering.notifications.Notification;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ record SentMailApi(CallHandler calls, OperatorRights operators, EmailApi email) 
       Optional<AccountMail> kind = AccountMail.in(action.task());
       return new Shown(
           action.task().id(),
-          kind.map(Enum::name).orElseGet(() -> Telling.in(action.task()).occasion().name()),
+          kind.map(Enum::name).orElseGet(() -> Notification.in(action.task()).occasion().name()),
           kind.isPresent() ? null : action.task().subject(),
           action.state(),
           Rfc3339.ofMillis(action.wantedAtMillis()),

@@ -12,7 +12,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -32,7 +32,7 @@ record BroadcastApi(CallHandler calls) {
     TextRequest body = call.body(TextRequest.class);
     String restaurantId = PathIds.restaurant(call.request());
     Address to =
-        Address.broadcast(Threads.toCustomersOf(restaurantId), restaurantId, Role.RESTAURANT);
+        Address.broadcast(ThreadNames.toCustomersOf(restaurantId), restaurantId, Role.RESTAURANT);
     return call.ask(new AccountQuery.GetOwner(restaurantId))
         .thenCompose(
             seen -> {
@@ -48,7 +48,7 @@ record BroadcastApi(CallHandler calls) {
   private CompletableFuture<Reply> toCouriers(ClusterCall call) {
     CallerRights.require(call, Role.OPERATOR, "Log in as an operator to do this.");
     TextRequest body = call.body(TextRequest.class);
-    Address to = Address.broadcast(Threads.TO_COURIERS, null, Role.OPERATOR);
+    Address to = Address.broadcast(ThreadNames.TO_COURIERS, null, Role.OPERATOR);
     return SendMessage.send(call, body, body.text(), to);
   }
 }

@@ -17,8 +17,8 @@ import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.messages.ThreadNames;
+import grapevine.ordering.text.TextCleaner;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -62,7 +62,7 @@ record MessageApi(CallHandler calls) {
     int limit = Paging.limit(parameters);
     String cursor = Paging.cursor(parameters);
     String with = parameters.text("with").orElse(null);
-    if (with != null && (unread || TypedText.length(with) > Bounds.NAME_CHARS)) {
+    if (with != null && (unread || TextCleaner.length(with) > Bounds.NAME_CHARS)) {
       throw QueryParameters.refusal(
           "with must be the name of an account, and cannot be combined with unread.");
     }
@@ -95,8 +95,8 @@ record MessageApi(CallHandler calls) {
                     body.text(),
                     new SendMessage.Address(
                         ThreadKind.DIRECT,
-                        Threads.between(accountId, to),
-                        Threads.inboxOf(to),
+                        ThreadNames.between(accountId, to),
+                        ThreadNames.inboxOf(to),
                         null,
                         call.viewer().role())));
   }
@@ -128,7 +128,7 @@ record MessageApi(CallHandler calls) {
               if (unread.isEmpty()) {
                 return CompletableFuture.completedFuture(done);
               }
-              Operation facts = new MarkRead(Threads.inboxOf(accountId), unread, calls.nowMillis());
+              Operation facts = new MarkRead(ThreadNames.inboxOf(accountId), unread, calls.nowMillis());
               return call.update(body, facts).thenApply(acknowledged -> done);
             });
   }

@@ -13,7 +13,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.Actor;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,18 +44,18 @@ record OrderMessages(CallHandler calls) {
   private CompletableFuture<Reply> post(ClusterCall call) {
     TextRequest body = call.body(TextRequest.class);
     String orderId = PathIds.order(call.request());
-    return call.ask(new MessageQuery.GetOrderPart(orderId, call.viewer()))
+    return call.ask(new MessageQuery.GetOrderRoles(orderId, call.viewer()))
         .thenCompose(
             seen -> SendMessage.send(call, body, body.text(), address(orderId, seen.answer())));
   }
 
-  private static SendMessage.Address address(String orderId, MessageQuery.FoundOrderPart part) {
+  private static SendMessage.Address address(String orderId, MessageQuery.FoundOrderRoles part) {
     if (part.actors().isEmpty()) {
       throw ProblemCode.NOT_ALLOWED.refused(
           "Only the order's customer, restaurant and courier can write here, and nobody once the customer's data is erased.");
     }
     Role as = role(part.actors().get(0));
-    return new SendMessage.Address(ThreadKind.ORDER, Threads.ofOrder(orderId), null, orderId, as);
+    return new SendMessage.Address(ThreadKind.ORDER, ThreadNames.ofOrder(orderId), null, orderId, as);
   }
 
   private static Role role(Actor actor) {

@@ -16,10 +16,10 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderNumber;
-import grapevine.ordering.payments.CompareNow;
-import grapevine.ordering.payments.Comparison;
-import grapevine.ordering.payments.MoneyCase;
-import grapevine.ordering.payments.TickOff;
+import grapevine.ordering.payments.StartReconciliation;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.ResolvePaymentIssue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,8 +57,8 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
   private record Page<T>(List<T> items, String nextCursor) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Case(String id, MoneyCase.Kind kind, String about, long pence, String words) {
-    static Case of(MoneyCase found) {
+  private record Case(String id, PaymentIssue.Kind kind, String about, long pence, String words) {
+    static Case of(PaymentIssue found) {
       return new Case(found.id(), found.kind(), found.about(), found.pence(), found.words());
     }
   }
@@ -72,7 +72,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
       long unpaidPence,
       String since,
       List<Case> cases) {
-    static Troubled of(OfficeQuery.Troubled found) {
+    static Troubled of(OfficeQuery.OrderWithIssues found) {
       return new Troubled(
           found.orderId(),
           OrderNumber.of(found.orderId()),
@@ -85,7 +85,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
   }
 
   private record Difference(String orderId, String number, Case found) {
-    static Difference of(Comparison.Difference each) {
+    static Difference of(Reconciliation.Difference each) {
       return new Difference(each.orderId(), OrderNumber.of(each.orderId()), Case.of(each.found()));
     }
   }
@@ -98,7 +98,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
       int disputes,
       List<Difference> differences,
       int more) {
-    static Report of(Comparison.Report last) {
+    static Report of(Reconciliation.Report last) {
       return new Report(
           Rfc3339.ofMillis(last.startedAtMillis()),
           Rfc3339.ofMillis(last.sinceMillis()),
@@ -112,7 +112,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Compared(String account, Report last, String nextAt, String failure) {
-    static Compared of(OfficeQuery.Compared found, long nowMillis) {
+    static Compared of(OfficeQuery.ReconciliationStatus found, long nowMillis) {
       boolean isWaiting = found.nextAtMillis() != null && found.nextAtMillis() > nowMillis;
       return new Compared(
           found.account(),
@@ -144,30 +144,30 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
   }
 
   private static CompletableFuture<Reply> cases(ClusterCall call, String restaurantId) {
-    var query = new OfficeQuery.ListCases(restaurantId, Paging.cursor(call.request().parameters()));
+    var query = new OfficeQuery.ListPaymentIssues(restaurantId, Paging.cursor(call.request().parameters()));
     return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> call.show(query, MoneyApi::shown));
   }
 
-  private static Page<Troubled> shown(OfficeQuery.FoundCases found) {
+  private static Page<Troubled> shown(OfficeQuery.FoundPaymentIssues found) {
     return new Page<>(found.items().stream().map(Troubled::of).toList(), found.nextCursor());
   }
 
   /** Somebody else may have been quicker, so the answer is the list as it is now. */
   private static CompletableFuture<Reply> tickOff(ClusterCall call, String restaurantId) {
     TickRequest body = call.body(TickRequest.class);
-    if (body.caseId().startsWith(MoneyCase.Kind.OWED + "/")) {
+    if (body.caseId().startsWith(PaymentIssue.Kind.OWED + "/")) {
       throw ProblemCode.NOT_ALLOWED.refused(
           "The customer is owed this money. Pay it back, and mark the refund as repaid.");
     }
-    TickOff tick = new TickOff(PathIds.order(body.orderId()), body.caseId(), restaurantId);
+    ResolvePaymentIssue tick = new ResolvePaymentIssue(PathIds.order(body.orderId()), body.caseId(), restaurantId);
     return call.force(call.callId(), call.requestHash(body), tick)
-        .thenCompose(ruled -> call.readBack(new OfficeQuery.ListCases(restaurantId, null)))
+        .thenCompose(ruled -> call.readBack(new OfficeQuery.ListPaymentIssues(restaurantId, null)))
         .thenApply(seen -> Reply.json(200, shown(seen.answer())));
   }
 
   private CompletableFuture<Reply> comparisons(ClusterCall call) {
     operators.require(call);
-    var query = new OfficeQuery.ListComparisons(Paging.cursor(call.request().parameters()));
+    var query = new OfficeQuery.ListReconciliations(Paging.cursor(call.request().parameters()));
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(
             ready ->
@@ -184,7 +184,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
   private CompletableFuture<Reply> compareNow(ClusterCall call) {
     operators.require(call);
     CompareRequest body = call.body(CompareRequest.class);
-    CompareNow now = new CompareNow(body.account(), calls.nowMillis());
+    StartReconciliation now = new StartReconciliation(body.account(), calls.nowMillis());
     return call.force(call.callId(), call.requestHash(body), now)
         .thenApply(
             ruled -> {

@@ -13,10 +13,10 @@ import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.accounts.Approval;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.accounts.CourierApproval;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.office.OfficeQuery;
-import grapevine.ordering.office.Stuck;
+import grapevine.ordering.office.StuckReason;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -39,17 +39,17 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
     new RecordApi(calls, operators).addTo(router);
   }
 
-  private record Restaurants(List<OfficeQuery.Entry> items, String nextCursor, int looked) {}
+  private record Restaurants(List<OfficeQuery.RestaurantResult> items, String nextCursor, int looked) {}
 
   private record Accounts(@JsonUnwrapped AccountApi.Page page, int looked) {}
 
-  private record Orders(@JsonUnwrapped ShownOrder.Page page, int looked, int restaurantsLeft) {}
+  private record Orders(@JsonUnwrapped OrderResponse.Page page, int looked, int restaurantsLeft) {}
 
   private CompletableFuture<Reply> restaurants(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     return answer(
         request,
-        new OfficeQuery.SeekRestaurants(text(parameters), Paging.cursor(parameters)),
+        new OfficeQuery.SearchRestaurants(text(parameters), Paging.cursor(parameters)),
         seen ->
             new Restaurants(
                 seen.answer().items(), seen.answer().nextCursor(), seen.answer().looked()));
@@ -57,10 +57,10 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
 
   private CompletableFuture<Reply> accounts(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    Approval approval = choice(parameters, "approval", Approval.values()).orElse(null);
+    CourierApproval approval = choice(parameters, "approval", CourierApproval.values()).orElse(null);
     return answer(
         request,
-        new OfficeQuery.SeekAccounts(text(parameters), approval, Paging.cursor(parameters)),
+        new OfficeQuery.SearchAccounts(text(parameters), approval, Paging.cursor(parameters)),
         seen -> new Accounts(AccountApi.page(seen.answer().page()), seen.answer().looked()));
   }
 
@@ -71,19 +71,19 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
         calls.nowMillis() - TimeUnit.DAYS.toMillis(parameters.number("days", 1, 1, DAYS_MAX));
     return answer(
         request,
-        new OfficeQuery.SeekOrders(
+        new OfficeQuery.SearchOrders(
             text(parameters), restaurantId, since, Paging.cursor(parameters)),
         OfficeApi::shown);
   }
 
   private CompletableFuture<Reply> stuck(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    Stuck reason =
-        choice(parameters, "reason", Stuck.values())
-            .orElseThrow(() -> refusal("reason", Stuck.values()));
+    StuckReason reason =
+        choice(parameters, "reason", StuckReason.values())
+            .orElseThrow(() -> refusal("reason", StuckReason.values()));
     return answer(
         request,
-        new OfficeQuery.SeekStuck(reason, calls.nowMillis(), Paging.cursor(parameters)),
+        new OfficeQuery.SearchStuckOrders(reason, calls.nowMillis(), Paging.cursor(parameters)),
         OfficeApi::shown);
   }
 
@@ -95,10 +95,10 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
             call -> call.ask(query).thenApply(seen -> Reply.json(200, body.apply(seen)))));
   }
 
-  private static Orders shown(ClusterCall.Seen<OfficeQuery.SoughtOrders> seen) {
-    OfficeQuery.SoughtOrders found = seen.answer();
+  private static Orders shown(ClusterCall.Seen<OfficeQuery.OrderResults> seen) {
+    OfficeQuery.OrderResults found = seen.answer();
     return new Orders(
-        ShownOrder.of(found.page(), seen.durability()), found.looked(), found.restaurantsLeft());
+        OrderResponse.of(found.page(), seen.durability()), found.looked(), found.restaurantsLeft());
   }
 
   private static String text(QueryParameters parameters) {

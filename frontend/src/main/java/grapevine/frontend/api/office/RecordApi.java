@@ -10,9 +10,9 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.office.Deed;
+import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.OfficeQuery;
-import grapevine.ordering.office.RecordEntry;
+import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.orders.OrderNumber;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +48,16 @@ record RecordApi(CallHandler calls, OperatorRights operators) {
   private record Shown(
       String id,
       String at,
-      Deed.Kind kind,
+      AuditedAction.Kind kind,
       By by,
       Named account,
       Named restaurant,
       Numbered order,
       Map<String, JsonNode> details) {
-    static Shown of(OfficeQuery.NamedEntry found) {
-      RecordEntry entry = found.entry();
-      Deed deed = entry.deed();
-      Doer nobody = deed.kind() == Deed.Kind.RETENTION ? Doer.CLUSTER : Doer.CREDENTIAL;
+    static Shown of(OfficeQuery.NamedAuditEntry found) {
+      AuditEntry entry = found.entry();
+      AuditedAction deed = entry.deed();
+      Doer nobody = deed.kind() == AuditedAction.Kind.RETENTION ? Doer.CLUSTER : Doer.CREDENTIAL;
       String orderId = deed.orderId();
       return new Shown(
           found.id(),
@@ -73,15 +73,15 @@ record RecordApi(CallHandler calls, OperatorRights operators) {
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    OfficeQuery.ListRecord query =
-        new OfficeQuery.ListRecord(
-            OfficeApi.choice(parameters, "kind", Deed.Kind.values()).orElse(null),
+    OfficeQuery.ListAuditLog query =
+        new OfficeQuery.ListAuditLog(
+            OfficeApi.choice(parameters, "kind", AuditedAction.Kind.values()).orElse(null),
             Paging.limit(parameters),
             Paging.cursor(parameters));
     return calls.answer(request, operators.office(call -> call.show(query, RecordApi::page)));
   }
 
-  private static Page page(OfficeQuery.FoundRecord found) {
+  private static Page page(OfficeQuery.FoundAuditLog found) {
     return new Page(found.items().stream().map(Shown::of).toList(), found.nextCursor());
   }
 }

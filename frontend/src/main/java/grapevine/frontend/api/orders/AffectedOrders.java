@@ -5,8 +5,8 @@ import grapevine.common.Json;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderQuery;
@@ -102,7 +102,7 @@ public record AffectedOrders(ClusterCall call, String restaurantId, long nowMill
             .distinct()
             .toList()) {
       QuoteRequest nothing =
-          new QuoteRequest(restaurantId, Service.DELIVERY, postcode.text(), List.of(), null, 0);
+          new QuoteRequest(restaurantId, FulfilmentType.DELIVERY, postcode.text(), List.of(), null, 0);
       asked =
           asked
               .thenCompose(before -> call.readBack(new OrderQuery.GetQuote(nothing, nowMillis)))
@@ -117,7 +117,7 @@ public record AffectedOrders(ClusterCall call, String restaurantId, long nowMill
   }
 
   private static boolean isDelivery(Order order) {
-    return order.service() == Service.DELIVERY && order.postcode() != null;
+    return order.service() == FulfilmentType.DELIVERY && order.postcode() != null;
   }
 
   /**
@@ -135,7 +135,7 @@ public record AffectedOrders(ClusterCall call, String restaurantId, long nowMill
   /** The time at which the restaurant had to be open when it took the order. */
   private static long cookAt(Order order) {
     long placed = order.placedAtMillis();
-    Timing timing = order.timing();
+    OrderTiming timing = order.timing();
     return timing == null ? placed : timing.cookAt(placed);
   }
 }

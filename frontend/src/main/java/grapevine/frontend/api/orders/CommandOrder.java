@@ -13,20 +13,20 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Timing;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.orders.Actor;
-import grapevine.ordering.orders.CommandRuling;
+import grapevine.ordering.orders.CommandAuthorization;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFold;
-import grapevine.ordering.orders.OrderMove;
-import grapevine.ordering.orders.OrderMove.Verdict;
+import grapevine.ordering.orders.OrderTransition;
+import grapevine.ordering.orders.OrderTransition.Verdict;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderView;
@@ -37,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code POST /v1/orders/{id}/{command}}: changes the status of an order, for its customer,
- * restaurant or courier. {@link CommandRuling} decides by the order's status whether the command is
+ * restaurant or courier. {@link CommandAuthorization} decides by the order's status whether the command is
  * allowed. A concurrent command may still win, so the answer says {@code "settled":false}.
  */
 record CommandOrder(CallHandler calls) {
@@ -76,7 +76,7 @@ record CommandOrder(CallHandler calls) {
     if (command.kind == OrderCommandKind.CANCEL && isCorrection(call, found)) {
       return make(call, command, found, Actor.OPERATOR);
     }
-    CommandRuling ruling = ruling(call, command.kind, found);
+    CommandAuthorization ruling = ruling(call, command.kind, found);
     return switch (ruling.verdict()) {
       case LEGAL ->
           isDelayKnown(command, order)
@@ -97,9 +97,9 @@ record CommandOrder(CallHandler calls) {
         && call.level() >= FeatureLevel.SIXTH;
   }
 
-  private static CommandRuling ruling(
+  private static CommandAuthorization ruling(
       ClusterCall call, OrderCommandKind kind, OrderQuery.FoundOrder found) {
-    return CommandRuling.of(
+    return CommandAuthorization.of(
         found.exactStatus(), found.order().service(), kind, actors(call, found));
   }
 
@@ -117,7 +117,7 @@ record CommandOrder(CallHandler calls) {
    */
   private static boolean isDeclined(OrderCommandKind kind, OrderQuery.FoundOrder found) {
     Verdict verdict =
-        OrderMove.judge(
+        OrderTransition.judge(
             found.exactStatus(), found.order().service(), OrderCommandKind.DECLINE, Actor.CUSTOMER);
     return kind == OrderCommandKind.CANCEL
         && found.actors().contains(Actor.CUSTOMER)
@@ -161,7 +161,7 @@ record CommandOrder(CallHandler calls) {
             durability -> {
               Order shown =
                   OrderView.of(call.viewer(), found.actors()).show(OrderFold.after(found, facts));
-              Reply reply = Reply.json(200, ShownOrder.changed(shown, durability));
+              Reply reply = Reply.json(200, OrderResponse.changed(shown, durability));
               return facts.target().isLost()
                   ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
                   : CompletableFuture.completedFuture(reply);
@@ -177,7 +177,7 @@ record CommandOrder(CallHandler calls) {
   static CompletableFuture<Integer> send(
       ClusterCall call, String word, Object body, Operation event, boolean isCorrection) {
     Hash128 requestHash =
-        CanonicalHash.requestHash(
+        DerivedIds.requestHash(
             OrderApi.pathOf(event.orderId()) + "/" + word,
             Json.bytes(isCorrection ? call.salted(body) : body));
     if (!isCorrection) {
@@ -192,7 +192,7 @@ record CommandOrder(CallHandler calls) {
   }
 
   private static OrderStatus first(OrderCommandKind kind, Actor by) {
-    return OrderMove.of(kind, by).map(OrderMove::first).orElse(OrderStatus.ACCEPTED);
+    return OrderTransition.of(kind, by).map(OrderTransition::first).orElse(OrderStatus.ACCEPTED);
   }
 
   /**
@@ -213,7 +213,7 @@ record CommandOrder(CallHandler calls) {
 
   /** Couriers need not see an order for later as soon as it is accepted. */
   private static Long dueAt(OrderCommandKind kind, Order order, long nowMillis) {
-    Timing timing = Timing.placed(order.arrival(), order.wantedAt(), nowMillis);
+    OrderTiming timing = OrderTiming.placed(order.arrival(), order.wantedAt(), nowMillis);
     return kind == OrderCommandKind.ACCEPT && timing != null ? timing.dueAtMillis() : null;
   }
 }

@@ -24,7 +24,7 @@ final class OpenOrders {
 
   /** {@link ClusterCall#ask} before a change, and {@link ClusterCall#readBack} after it. */
   interface Asking {
-    CompletableFuture<Seen<OrderQuery.FoundOrders>> ask(OrderQuery.ListInbox query);
+    CompletableFuture<Seen<OrderQuery.FoundOrders>> ask(OrderQuery.ListKitchenOrders query);
   }
 
   static CompletableFuture<List<Order>> of(String restaurantId, Asking asking) {
@@ -34,7 +34,7 @@ final class OpenOrders {
   private static CompletableFuture<List<Order>> read(
       String restaurantId, Asking asking, String cursor, List<Order> found) {
     return asking
-        .ask(new OrderQuery.ListInbox(restaurantId, CHECKED, true, Query.MAX_LIMIT, cursor))
+        .ask(new OrderQuery.ListKitchenOrders(restaurantId, CHECKED, true, Query.MAX_LIMIT, cursor))
         .thenCompose(
             seen -> {
               OrderPage page = seen.answer().page();

@@ -11,8 +11,8 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
-import grapevine.ordering.Watched;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.WatchTarget;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,7 +24,7 @@ public final class OrderApi {
   private final CallHandler calls;
 
   private final BodyCache<OrderQuery.FoundOrder> bodies =
-      new BodyCache<>(seen -> ShownOrder.of(seen.answer().order(), seen.durability()));
+      new BodyCache<>(seen -> OrderResponse.of(seen.answer().order(), seen.durability()));
 
   OrderApi(CallHandler calls) {
     this.calls = calls;
@@ -53,11 +53,11 @@ public final class OrderApi {
   public static CompletableFuture<Reply> changed(ClusterCall call) {
     return call.readBack(query(call))
         .thenApply(
-            seen -> Reply.json(200, ShownOrder.changed(seen.answer().order(), seen.durability())));
+            seen -> Reply.json(200, OrderResponse.changed(seen.answer().order(), seen.durability())));
   }
 
   public static Reply unchanged(ClusterCall.Seen<OrderQuery.FoundOrder> seen) {
-    return Reply.json(200, ShownOrder.of(seen.answer().order(), seen.durability()));
+    return Reply.json(200, OrderResponse.of(seen.answer().order(), seen.durability()));
   }
 
   private CompletableFuture<Reply> order(ClusterCall call) {
@@ -88,7 +88,7 @@ public final class OrderApi {
   }
 
   private CompletableFuture<Reply> inbox(ApiRequest request) {
-    Watched.Board board = board(request);
+    WatchTarget.KitchenBoard board = board(request);
     String cursor = Paging.cursor(request.parameters());
     return calls.answer(
         request,
@@ -99,21 +99,21 @@ public final class OrderApi {
   }
 
   /** Which orders of a restaurant are asked for. */
-  public static Watched.Board board(ApiRequest request) {
+  public static WatchTarget.KitchenBoard board(ApiRequest request) {
     String restaurantId = PathIds.restaurant(request);
-    Watched.Status status =
+    WatchTarget.Status status =
         switch (request.parameters().text("status").orElse("open")) {
-          case "open" -> Watched.Status.OPEN;
-          case "later" -> Watched.Status.LATER;
-          case "all" -> Watched.Status.ALL;
+          case "open" -> WatchTarget.Status.OPEN;
+          case "later" -> WatchTarget.Status.LATER;
+          case "all" -> WatchTarget.Status.ALL;
           default -> throw QueryParameters.refusal("status must be open, later or all.");
         };
-    return new Watched.Board(restaurantId, status, Paging.limit(request.parameters()));
+    return new WatchTarget.KitchenBoard(restaurantId, status, Paging.limit(request.parameters()));
   }
 
   public static CompletableFuture<Reply> list(
       ClusterCall call, Query<OrderQuery.FoundOrders> query) {
     return call.ask(query)
-        .thenApply(seen -> Reply.json(200, ShownOrder.of(seen.answer().page(), seen.durability())));
+        .thenApply(seen -> Reply.json(200, OrderResponse.of(seen.answer().page(), seen.durability())));
   }
 }

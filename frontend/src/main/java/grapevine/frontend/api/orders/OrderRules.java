@@ -3,7 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.FoldedText;
@@ -28,11 +28,11 @@ final class OrderRules {
 
   static void require(OrderRequest order) {
     requirePostcode(order.postcode());
-    if (order.service() == Service.DELIVERY && order.deliverTo() == null) {
+    if (order.service() == FulfilmentType.DELIVERY && order.deliverTo() == null) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/deliverTo", "deliverTo is required for DELIVERY: the name and address.");
     }
-    if (order.service() == Service.DELIVERY) {
+    if (order.service() == FulfilmentType.DELIVERY) {
       requireHouse(order.deliverTo().line1(), order.postcode());
     }
     if (order.deliverTo() != null) {

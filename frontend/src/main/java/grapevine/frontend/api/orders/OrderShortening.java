@@ -7,13 +7,13 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class OrderShortening {
   /**
    * @param lines how many are left of each line that becomes shorter
    */
-  record Body(List<ShortenOrder.Left> lines, String reason) {
+  record Body(List<RemoveOrderItems.RemainingQuantity> lines, String reason) {
     Body {
       if (lines == null || lines.isEmpty()) {
         throw new IllegalArgumentException("lines is required: what is left of which line");
@@ -43,7 +43,7 @@ final class OrderShortening {
     Map<Integer, Integer> left() {
       return lines.stream()
           .collect(
-              Collectors.toMap(ShortenOrder.Left::line, ShortenOrder.Left::quantity, Math::min));
+              Collectors.toMap(RemoveOrderItems.RemainingQuantity::line, RemoveOrderItems.RemainingQuantity::quantity, Math::min));
     }
   }
 
@@ -79,17 +79,17 @@ final class OrderShortening {
     if (after.subtotalPence() == 0) {
       throw invalid("Nothing would be left of the order. Cancel it instead.");
     }
-    ShortenOrder facts =
-        new ShortenOrder(
+    RemoveOrderItems facts =
+        new RemoveOrderItems(
             order.id(), body.lines(), body.reason(), call.nowMillis(), isCorrection ? true : null);
     return CommandOrder.send(call, "shorten", body, facts, isCorrection)
         .thenApply(
             durability ->
-                Reply.json(200, ShownOrder.changed(OrderFold.after(found, facts), durability)));
+                Reply.json(200, OrderResponse.changed(OrderFold.after(found, facts), durability)));
   }
 
   private static void requireLines(Body body, Order order) {
-    for (ShortenOrder.Left left : body.lines()) {
+    for (RemoveOrderItems.RemainingQuantity left : body.lines()) {
       if (left.line() >= order.lines().size()) {
         throw invalid("The order has no line " + left.line() + ". The first one is line 0.");
       }

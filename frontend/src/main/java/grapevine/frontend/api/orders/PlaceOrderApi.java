@@ -11,7 +11,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
@@ -55,7 +55,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
 
   private CompletableFuture<Reply> place(ClusterCall call, OrderRequest request) {
     Placement placement = Placement.of(call, request, calls.nowMillis());
-    Optional<OrderQuery.Prepared> known =
+    Optional<OrderQuery.PreparedOrder> known =
         quotes
             .find(call, placement.basket(), placement.atMillis())
             .filter(prepared -> isAsAsked(placement, prepared));
@@ -68,8 +68,8 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private CompletableFuture<Reply> checkPrice(
-      ClusterCall call, Placement placement, Seen<OrderQuery.Prepared> seen) {
-    OrderQuery.Prepared prepared = seen.answer();
+      ClusterCall call, Placement placement, Seen<OrderQuery.PreparedOrder> seen) {
+    OrderQuery.PreparedOrder prepared = seen.answer();
     quotes.put(call, placement.basket(), prepared, placement.atMillis());
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
     if (isNew && !isAsAsked(placement, prepared)) {
@@ -81,8 +81,8 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private CompletableFuture<Reply> carryOut(
-      ClusterCall call, Placement placement, Seen<OrderQuery.Prepared> seen) {
-    OrderQuery.Prepared prepared = seen.answer();
+      ClusterCall call, Placement placement, Seen<OrderQuery.PreparedOrder> seen) {
+    OrderQuery.PreparedOrder prepared = seen.answer();
     if (prepared.existing() != null) {
       requireSameRequest(placement, prepared);
       return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
@@ -107,7 +107,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   /** Whether the order can have the price and the way of payment that its request names. */
-  private boolean isAsAsked(Placement placement, OrderQuery.Prepared prepared) {
+  private boolean isAsAsked(Placement placement, OrderQuery.PreparedOrder prepared) {
     PaymentMethod method = placement.request().paymentMethod();
     return isPriceAgreed(placement.request(), prepared.quote())
         && (method == null || placement.choices(prepared, calls.isPlayground()).allows(method));
@@ -129,13 +129,13 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private static CompletableFuture<Reply> force(
-      ClusterCall call, Placement placement, OrderQuery.Prepared prepared) {
+      ClusterCall call, Placement placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level()); // Only a cluster on this level gives such an answer.
     return call.force(placement.callId(), placement.requestHash(), facts)
         .thenCompose(
             ruled -> {
-              if (ruled.result() instanceof ForcedResult.QuarterFull full) {
+              if (ruled.result() instanceof ForcedResult.SlotFull full) {
                 return SlotApi.refuse(call, facts, full);
               }
               ForcedCall.requireDone(ruled.result());
@@ -144,7 +144,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private static CompletableFuture<Reply> update(
-      ClusterCall call, Placement placement, OrderQuery.Prepared prepared) {
+      ClusterCall call, Placement placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level());
     return call.update(placement.callId(), placement.requestHash(), facts)
@@ -152,7 +152,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
             acknowledged -> conclude(call, facts, acknowledged.known(), acknowledged.durability()));
   }
 
-  private static void requireSameRequest(Placement placement, OrderQuery.Prepared prepared) {
+  private static void requireSameRequest(Placement placement, OrderQuery.PreparedOrder prepared) {
     if (!placement.requestHash().equals(prepared.existingRequestHash())) {
       throw ProblemCode.IDEMPOTENCY_KEY_REUSED.refused();
     }
@@ -204,8 +204,8 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
     return Reply.json(200, shown(order, durability)).with(REPLAYED, "true");
   }
 
-  private static ShownOrder shown(Order order, int durability) {
-    return ShownOrder.of(
+  private static OrderResponse shown(Order order, int durability) {
+    return OrderResponse.of(
         order.cameByTelephone() ? OrderView.KITCHEN.show(order) : order, durability);
   }
 }

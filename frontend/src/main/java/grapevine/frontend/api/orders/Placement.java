@@ -4,19 +4,19 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
-import grapevine.ordering.Timing;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Privacy;
+import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Vat;
 
@@ -66,10 +66,10 @@ record Placement(
   }
 
   String orderId() {
-    return CanonicalHash.orderId(callId);
+    return DerivedIds.orderId(callId);
   }
 
-  Query<OrderQuery.Prepared> toQuery(boolean thorough) {
+  Query<OrderQuery.PreparedOrder> toQuery(boolean thorough) {
     return new OrderQuery.PrepareOrder(
         orderId(), customerId, basket, atMillis, thorough, byTelephone);
   }
@@ -78,7 +78,7 @@ record Placement(
    * Returns the update. It contains the quote's prices and this front end's time as facts, so later
    * changes of either do not matter (R9).
    */
-  PlaceOrder toOperation(OrderQuery.Prepared prepared) {
+  PlaceOrder toOperation(OrderQuery.PreparedOrder prepared) {
     Quote quote = prepared.quote();
     if ((basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null)
         || ((request.doorNote() != null || byTelephone != null) && prepared.drivers() == null)) {
@@ -106,7 +106,7 @@ record Placement(
         request.deliverTo(),
         request.note(),
         prepared.voucherUse(),
-        Timing.placed(quote.arrival(), request.wantedAt(), atMillis),
+        OrderTiming.placed(quote.arrival(), request.wantedAt(), atMillis),
         prepared.pickUp(),
         prepared.district(),
         privacy(prepared.drivers()),
@@ -115,7 +115,7 @@ record Placement(
         prepared.announced());
   }
 
-  PaymentChoices choices(OrderQuery.Prepared prepared, boolean isPlayground) {
+  PaymentChoices choices(OrderQuery.PreparedOrder prepared, boolean isPlayground) {
     return byTelephone == null
         ? PaymentChoices.of(
             prepared.payment(), prepared.quote(), basket.wantedAtMillis(), atMillis, isPlayground)
@@ -135,9 +135,9 @@ record Placement(
   /**
    * @param drivers null below the feature level that orders need for this
    */
-  private Privacy privacy(Drivers drivers) {
-    Privacy privacy =
-        drivers == null ? Privacy.NONE : new Privacy(isLoggedIn, request.doorNote(), drivers);
-    return privacy.equals(Privacy.NONE) ? null : privacy;
+  private OrderPrivacy privacy(DriverPolicy drivers) {
+    OrderPrivacy privacy =
+        drivers == null ? OrderPrivacy.NONE : new OrderPrivacy(isLoggedIn, request.doorNote(), drivers);
+    return privacy.equals(OrderPrivacy.NONE) ? null : privacy;
   }
 }

@@ -29,7 +29,7 @@ final class QuoteCache {
   /**
    * @param shown the timestamp of the state that gave the price
    */
-  private record Priced(OrderQuery.Prepared prepared, VectorTimestamp shown, long atMillis) {
+  private record Priced(OrderQuery.PreparedOrder prepared, VectorTimestamp shown, long atMillis) {
     boolean isFresh(long nowMillis) {
       return nowMillis >= atMillis && nowMillis - atMillis < AGE_MILLIS_MAX;
     }
@@ -44,7 +44,7 @@ final class QuoteCache {
     this.calls = calls;
   }
 
-  Optional<OrderQuery.Prepared> find(ClusterCall call, QuoteRequest basket, long nowMillis) {
+  Optional<OrderQuery.PreparedOrder> find(ClusterCall call, QuoteRequest basket, long nowMillis) {
     Token token = call.token().orElse(Token.EMPTY);
     return Stream.of(new Key(basket, call.customer().id()), new Key(basket, null))
         .map(priced::get)
@@ -60,7 +60,7 @@ final class QuoteCache {
    * @param call the one that has just got this answer
    * @param atMillis the time for which the basket was priced
    */
-  void put(ClusterCall call, QuoteRequest basket, OrderQuery.Prepared prepared, long atMillis) {
+  void put(ClusterCall call, QuoteRequest basket, OrderQuery.PreparedOrder prepared, long atMillis) {
     if (prepared.existing() == null && !prepared.mustBeForced() && prepared.quote().orderable()) {
       priced.put(
           new Key(basket, prepared.personal() == null ? null : call.customer().id()),

@@ -22,15 +22,15 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.Quarter;
-import grapevine.ordering.orders.ReservePlaces;
-import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.orders.QuarterHour;
+import grapevine.ordering.orders.ReserveSlots;
+import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.orders.Slot;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -128,7 +128,7 @@ record SlotApi(CallHandler calls, OperatorRights operators) {
                     : countOpenOrders(call, restaurantId))
         .thenCompose(
             counted ->
-                ForcedCall.decide(call, body, new SetQuarterLimit(restaurantId, body.perQuarter())))
+                ForcedCall.decide(call, body, new SetSlotCapacity(restaurantId, body.perQuarter())))
         .thenApply(done -> Reply.json(200, new Limited(restaurantId, body.perQuarter())));
   }
 
@@ -138,26 +138,26 @@ record SlotApi(CallHandler calls, OperatorRights operators) {
         .thenCompose(orders -> reserve(call, restaurantId, places(orders)));
   }
 
-  private List<ReservePlaces.Place> places(List<Order> orders) {
-    long now = Quarter.of(calls.nowMillis());
-    List<ReservePlaces.Place> places = new ArrayList<>();
+  private List<ReserveSlots.OrderSlot> places(List<Order> orders) {
+    long now = QuarterHour.of(calls.nowMillis());
+    List<ReserveSlots.OrderSlot> places = new ArrayList<>();
     for (Order order : orders) {
       long placed = order.placedAtMillis();
-      Timing timing = order.timing();
+      OrderTiming timing = order.timing();
       if (timing != null && timing.quarter(placed) >= now) {
-        places.add(new ReservePlaces.Place(order.id(), timing.quarter(placed)));
+        places.add(new ReserveSlots.OrderSlot(order.id(), timing.quarter(placed)));
       }
     }
     return places;
   }
 
   private static CompletableFuture<Void> reserve(
-      ClusterCall call, String restaurantId, List<ReservePlaces.Place> places) {
+      ClusterCall call, String restaurantId, List<ReserveSlots.OrderSlot> places) {
     if (places.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
     int count = Math.min(places.size(), Query.MAX_LIMIT);
-    Operation first = new ReservePlaces(restaurantId, places.subList(0, count));
+    Operation first = new ReserveSlots(restaurantId, places.subList(0, count));
     Hash128 id = Hash128.of("grapevine/call/places/1", Json.bytes(first));
     return call.force(id, id, first)
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()))
@@ -166,15 +166,15 @@ record SlotApi(CallHandler calls, OperatorRights operators) {
 
   /** Refuses an order for a full quarter, and offers the next ones that have a place. */
   static CompletableFuture<Reply> refuse(
-      ClusterCall call, PlaceOrder order, ForcedResult.QuarterFull full) {
-    Postcode postcode = order.service() == Service.DELIVERY ? order.postcode() : null;
+      ClusterCall call, PlaceOrder order, ForcedResult.SlotFull full) {
+    Postcode postcode = order.service() == FulfilmentType.DELIVERY ? order.postcode() : null;
     long now = order.placedAtMillis();
     return call.ask(
             new OrderQuery.ListSlots(
                 order.restaurantId(),
                 postcode,
                 full.quarter(),
-                now + Timing.AHEAD_MILLIS_MAX,
+                now + OrderTiming.AHEAD_MILLIS_MAX,
                 OFFERED,
                 now))
         .thenApply(

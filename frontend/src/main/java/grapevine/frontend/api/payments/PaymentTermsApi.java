@@ -13,7 +13,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
@@ -87,7 +87,7 @@ record PaymentTermsApi(CallHandler calls, OperatorRights operators) {
                 change(
                     call,
                     body,
-                    new KitchenEdit.SetPaymentMethods(id, body.methods(), call.nowMillis())))
+                    new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis())))
         .thenApply(terms -> reply(id, terms, call.viewer().is(Role.OPERATOR)));
   }
 
@@ -96,12 +96,12 @@ record PaymentTermsApi(CallHandler calls, OperatorRights operators) {
     StripeAccount body = call.body(StripeAccount.class);
     String id = PathIds.restaurant(call.request());
     return change(
-            call, body, new KitchenEdit.SetStripeAccount(id, body.account(), call.nowMillis()))
+            call, body, new RestaurantEdit.SetStripeAccount(id, body.account(), call.nowMillis()))
         .thenApply(terms -> reply(id, terms, true));
   }
 
   private static CompletableFuture<PaymentTerms> change(
-      ClusterCall call, Object body, KitchenEdit edit) {
+      ClusterCall call, Object body, RestaurantEdit edit) {
     return terms(call, edit.restaurantId())
         .thenCompose(known -> call.update(body, edit))
         .thenCompose(

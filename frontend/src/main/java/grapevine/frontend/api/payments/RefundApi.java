@@ -21,7 +21,7 @@ import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.payments.MarkRepaid;
+import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
 import java.util.Objects;
@@ -122,7 +122,7 @@ record RefundApi(CallHandler calls) {
               }
               // It has no effect if somebody else was faster. The answer shows how things stand.
               return call.force(
-                  call.callId(), call.requestHash(body), new MarkRepaid(order.id(), id));
+                  call.callId(), call.requestHash(body), new MarkRefundRepaid(order.id(), id));
             })
         .thenCompose(ruled -> OrderApi.changed(call));
   }

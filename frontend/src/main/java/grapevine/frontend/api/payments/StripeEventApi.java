@@ -11,11 +11,11 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.payments.AskProvider;
-import grapevine.ordering.payments.CompareNow;
-import grapevine.ordering.payments.Statement.Stage;
+import grapevine.ordering.payments.RefreshPayment;
+import grapevine.ordering.payments.StartReconciliation;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.stripe.StripeEvents;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +55,7 @@ record StripeEventApi(
    */
   static CompletableFuture<Void> askProvider(ClusterCall call, String orderId, String occasion) {
     Hash128 callId = Hash128.ofText("grapevine/call/ask-provider/1", occasion);
-    return call.force(callId, callId, new AskProvider(orderId, call.nowMillis()))
+    return call.force(callId, callId, new RefreshPayment(orderId, call.nowMillis()))
         .thenAccept(ruled -> {});
   }
 
@@ -68,7 +68,7 @@ record StripeEventApi(
     boolean isOurs =
         clusterId.equals(event.cluster())
             && event.orderId() != null
-            && CanonicalHash.parseOrderId(event.orderId()).isPresent();
+            && DerivedIds.parseOrderId(event.orderId()).isPresent();
     return isOurs && KNOWN_IN.containsKey(event.type())
         ? calls.answerGuest(request, call -> take(call, event).thenApply(done -> taken))
         : CompletableFuture.completedFuture(taken);
@@ -78,7 +78,7 @@ record StripeEventApi(
   private static CompletableFuture<?> compare(ClusterCall call, StripeEvents.Event event) {
     String account = Json.read(call.request().body(), JsonNode.class).path("account").asText();
     Hash128 callId = Hash128.ofText("grapevine/call/compare-now/1", event.id());
-    return call.force(callId, callId, new CompareNow(account, call.nowMillis()));
+    return call.force(callId, callId, new StartReconciliation(account, call.nowMillis()));
   }
 
   private StripeEvents.Event checked(ApiRequest request) {

@@ -9,7 +9,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
-import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.OpenDataUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,9 +97,9 @@ public final class OpenDataQueries {
   }
 
   /** Requests each missing item once. Returns whether one may arrive soon enough to wait for. */
-  private boolean want(ClusterCall call, List<ProviderFact.Want> wants) {
+  private boolean want(ClusterCall call, List<OpenDataUpdate.DataRequest> wants) {
     boolean isAnySoon = false;
-    for (ProviderFact.Want want : wants) {
+    for (OpenDataUpdate.DataRequest want : wants) {
       Turn turn = turn(want);
       isAnySoon |= turn != Turn.OLD && want.customersWait();
       if (turn == Turn.NEW) {
@@ -117,7 +117,7 @@ public final class OpenDataQueries {
     OLD
   }
 
-  private synchronized Turn turn(ProviderFact.Want want) {
+  private synchronized Turn turn(OpenDataUpdate.DataRequest want) {
     long now = clock.millis();
     String key = want.callId().hex();
     Long since = wantedAt.get(key);

@@ -8,7 +8,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ public record PlaceApi(CallHandler calls, OpenDataQueries openData) {
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    String prefix = TypedText.plain(parameters.sent("prefix").orElse(""));
+    String prefix = TextCleaner.plain(parameters.sent("prefix").orElse(""));
     if (!PREFIX.matcher(prefix).matches()) {
       throw QueryParameters.refusal("prefix must be the start of a postcode, like DH1.");
     }

@@ -3,7 +3,7 @@ package grapevine.frontend.api.places;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.text.TypedPostcode;
+import grapevine.ordering.text.PostcodeParser;
 import java.util.Optional;
 
 /** Reads the postcode of a request. A refusal says which postcode was probably meant. */
@@ -15,7 +15,7 @@ public final class PostcodeField {
   }
 
   public static Problem problem(String typed) {
-    Optional<String> meant = TypedPostcode.suggestion(typed);
+    Optional<String> meant = PostcodeParser.suggestion(typed);
     return meant.isEmpty()
         ? Problem.of(ProblemCode.POSTCODE_INVALID)
         : Problem.of(ProblemCode.POSTCODE_INVALID, "Did you mean " + meant.get() + "?")

@@ -2,12 +2,12 @@ package grapevine.frontend.api.restaurants;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.Menu;
-import grapevine.ordering.restaurants.MenuOrder;
+import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.Slug;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,32 +47,32 @@ public record DishRequest(
   /**
    * @param now empty for a new dish
    */
-  public DishDetails onto(Optional<KitchenDish> now) {
-    List<String> kept = now.map(KitchenDish::allergens).orElse(List.of());
+  public DishDetails onto(Optional<ConfiguredDish> now) {
+    List<String> kept = now.map(ConfiguredDish::allergens).orElse(List.of());
     return new DishDetails(
-        text("/category", category, now.map(KitchenDish::category)),
-        text("/name", name, now.map(KitchenDish::name)),
-        price("/pricePence", pricePence, now.map(KitchenDish::pricePence)),
-        words("/diet", diet, DishDetails.DIETS, now.map(KitchenDish::diet).orElse(List.of())),
+        text("/category", category, now.map(ConfiguredDish::category)),
+        text("/name", name, now.map(ConfiguredDish::name)),
+        price("/pricePence", pricePence, now.map(ConfiguredDish::pricePence)),
+        words("/diet", diet, DishDetails.DIETS, now.map(ConfiguredDish::diet).orElse(List.of())),
         words("/allergens", allergens, DishDetails.ALLERGENS, kept),
-        onMenu == null ? now.map(KitchenDish::onMenu).orElse(true) : onMenu,
+        onMenu == null ? now.map(ConfiguredDish::onMenu).orElse(true) : onMenu,
         EditRefused.text(
-            "/description", description, now.map(KitchenDish::description), Bounds.TEXT_CHARS),
+            "/description", description, now.map(ConfiguredDish::description), Bounds.TEXT_CHARS),
         isNoneStated(now),
         options == null ? keptOptions(now) : parsedOptions());
   }
 
   /** The same request with its heading as another dish of the menu spells it. */
-  DishRequest within(Kitchen kitchen, String itemId) {
+  DishRequest within(RestaurantConfiguration kitchen, String itemId) {
     if (category == null) {
       return this;
     }
-    String key = MenuOrder.key(category);
+    String key = MenuSorting.key(category);
     String heading =
         kitchen.dishes().stream()
             .filter(dish -> dish.onMenu() && !dish.id().equals(itemId))
-            .map(KitchenDish::category)
-            .filter(other -> MenuOrder.key(other).equals(key))
+            .map(ConfiguredDish::category)
+            .filter(other -> MenuSorting.key(other).equals(key))
             .findFirst()
             .orElse(category);
     return new DishRequest(
@@ -83,16 +83,16 @@ public record DishRequest(
    * Only the newest edit of a dish counts, so it has to repeat the options of an earlier one. A
    * cluster of feature level 1 has no such edits, and does not say whether allergens are stated.
    */
-  private static List<Menu.Option> keptOptions(Optional<KitchenDish> now) {
+  private static List<Menu.Option> keptOptions(Optional<ConfiguredDish> now) {
     return now.filter(dish -> dish.allergensStated() != null)
-        .map(KitchenDish::options)
+        .map(ConfiguredDish::options)
         .orElse(null);
   }
 
   /** An owner who edits only the price of a dish says nothing about allergens. */
-  private Boolean isNoneStated(Optional<KitchenDish> now) {
+  private Boolean isNoneStated(Optional<ConfiguredDish> now) {
     boolean isLeftOut = allergensStated == null && allergens == null;
-    return isLeftOut ? now.map(KitchenDish::allergensStated).orElse(null) : allergensStated;
+    return isLeftOut ? now.map(ConfiguredDish::allergensStated).orElse(null) : allergensStated;
   }
 
   private List<Menu.Option> parsedOptions() {
@@ -149,7 +149,7 @@ public record DishRequest(
     }
     String text = sent == null ? "" : sent.strip();
     EditRefused.unless(
-        !text.isEmpty() && TypedText.length(text) <= Bounds.NAME_CHARS,
+        !text.isEmpty() && TextCleaner.length(text) <= Bounds.NAME_CHARS,
         pointer,
         "This is required, with at most " + Bounds.NAME_CHARS + " characters.");
     return text;

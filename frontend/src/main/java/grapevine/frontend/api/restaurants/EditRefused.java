@@ -2,7 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.util.Optional;
 
 /** Refuses an edit of a restaurant, and names the field that is wrong. */
@@ -20,7 +20,7 @@ final class EditRefused {
       return now.orElse(null);
     }
     String text = sent.strip();
-    unless(TypedText.length(text) <= max, pointer, "This can have at most " + max + " characters.");
+    unless(TextCleaner.length(text) <= max, pointer, "This can have at most " + max + " characters.");
     return text.isEmpty() ? null : text;
   }
 

@@ -10,15 +10,15 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
-import grapevine.ordering.text.TypedWeek;
+import grapevine.ordering.text.WeeklyHoursParser;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +50,7 @@ record KitchenApi(CallHandler calls) {
         .get("/v1/restaurants/{id}/listed", request -> shown(request, KitchenApi::listed));
   }
 
-  private CompletableFuture<Reply> shown(ApiRequest request, Function<Kitchen, Object> part) {
+  private CompletableFuture<Reply> shown(ApiRequest request, Function<RestaurantConfiguration, Object> part) {
     String restaurantId = PathIds.restaurant(request);
     return calls.answer(
         request,
@@ -61,7 +61,7 @@ record KitchenApi(CallHandler calls) {
   private CompletableFuture<Reply> add(ClusterCall call) {
     DishRequest body = call.body(DishRequest.class);
     String restaurantId = PathIds.restaurant(call.request());
-    String itemId = CanonicalHash.dishId(call.callId());
+    String itemId = DerivedIds.dishId(call.callId());
     return kitchen(call, restaurantId, Permission.MANAGE)
         .thenCompose(
             kitchen -> {
@@ -70,7 +70,7 @@ record KitchenApi(CallHandler calls) {
                 throw ProblemCode.MENU_FULL.refused();
               }
               DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
-              KitchenEdit edit = new KitchenEdit.AddDish(restaurantId, itemId, details, now());
+              RestaurantEdit edit = new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
               return make(call, body, edit);
             })
         .thenApply(
@@ -85,9 +85,9 @@ record KitchenApi(CallHandler calls) {
         Permission.MANAGE,
         DishRequest.class,
         (body, kitchen) -> {
-          KitchenDish dish = dish(call.request(), kitchen);
+          ConfiguredDish dish = dish(call.request(), kitchen);
           DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
-          return new KitchenEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
+          return new RestaurantEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
         },
         kitchen -> dish(call.request(), kitchen));
   }
@@ -98,7 +98,7 @@ record KitchenApi(CallHandler calls) {
         Permission.COOK,
         KitchenRequest.Availability.class,
         (body, kitchen) ->
-            new KitchenEdit.SwitchDish(
+            new RestaurantEdit.SetDishAvailability(
                 kitchen.restaurantId(),
                 dish(call.request(), kitchen).id(),
                 body.inStock(),
@@ -113,7 +113,7 @@ record KitchenApi(CallHandler calls) {
             Permission.MANAGE,
             KitchenRequest.Hours.class,
             (body, kitchen) ->
-                new KitchenEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
+                new RestaurantEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
         .thenCompose(
             kitchen -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
   }
@@ -125,7 +125,7 @@ record KitchenApi(CallHandler calls) {
             KitchenRequest.Pause.class,
             (body, kitchen) -> {
               long at = now();
-              return new KitchenEdit.SetPause(
+              return new RestaurantEdit.SetPause(
                   kitchen.restaurantId(), body.untilMillis(kitchen.hours(), at), at);
             })
         .thenCompose(
@@ -133,7 +133,7 @@ record KitchenApi(CallHandler calls) {
                 affected(call, kitchen).afterPause(pause(kitchen), kitchen.pausedUntilMillis()));
   }
 
-  private AffectedOrders affected(ClusterCall call, Kitchen kitchen) {
+  private AffectedOrders affected(ClusterCall call, RestaurantConfiguration kitchen) {
     return new AffectedOrders(call, kitchen.restaurantId(), now());
   }
 
@@ -144,7 +144,7 @@ record KitchenApi(CallHandler calls) {
         KitchenRequest.Terms.class,
         (body, kitchen) -> {
           body.check();
-          return new KitchenEdit.SetTerms(
+          return new RestaurantEdit.SetTerms(
               kitchen.restaurantId(),
               body.minimumOrderPence(),
               body.bands(),
@@ -156,7 +156,7 @@ record KitchenApi(CallHandler calls) {
 
   /** Builds the edit from the request and the restaurant's current settings. */
   private interface Plan<T> {
-    KitchenEdit of(T body, Kitchen kitchen);
+    RestaurantEdit of(T body, RestaurantConfiguration kitchen);
   }
 
   private <T> CompletableFuture<Reply> set(
@@ -164,12 +164,12 @@ record KitchenApi(CallHandler calls) {
       Permission needed,
       Class<T> type,
       Plan<T> plan,
-      Function<Kitchen, Object> part) {
+      Function<RestaurantConfiguration, Object> part) {
     return change(call, needed, type, plan)
         .thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
   }
 
-  private <T> CompletableFuture<Kitchen> change(
+  private <T> CompletableFuture<RestaurantConfiguration> change(
       ClusterCall call, Permission needed, Class<T> type, Plan<T> plan) {
     T body = call.body(type);
     return kitchen(call, PathIds.restaurant(call.request()), needed)
@@ -177,13 +177,13 @@ record KitchenApi(CallHandler calls) {
   }
 
   /** The restaurant as it is run now. Only those who run it get an answer. */
-  static CompletableFuture<Kitchen> kitchen(ClusterCall call, String restaurantId) {
+  static CompletableFuture<RestaurantConfiguration> kitchen(ClusterCall call, String restaurantId) {
     CallerRights.requireAccount(call);
     return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.viewer()))
         .thenApply(seen -> seen.answer().kitchen().at(call.nowMillis()));
   }
 
-  static CompletableFuture<Kitchen> kitchen(
+  static CompletableFuture<RestaurantConfiguration> kitchen(
       ClusterCall call, String restaurantId, Permission needed) {
     return kitchen(call, restaurantId)
         .thenCompose(
@@ -192,7 +192,7 @@ record KitchenApi(CallHandler calls) {
   }
 
   /** Makes the edit and returns the new settings, which may include somebody else's edit. */
-  private CompletableFuture<Kitchen> make(ClusterCall call, Object body, KitchenEdit edit) {
+  private CompletableFuture<RestaurantConfiguration> make(ClusterCall call, Object body, RestaurantEdit edit) {
     return call.update(body, edit)
         .thenCompose(
             acknowledged ->
@@ -207,15 +207,15 @@ record KitchenApi(CallHandler calls) {
     return calls.nowMillis();
   }
 
-  private static KitchenDish dish(ApiRequest request, Kitchen kitchen) {
+  private static ConfiguredDish dish(ApiRequest request, RestaurantConfiguration kitchen) {
     return requireDish(kitchen, request.capture(1));
   }
 
-  private static KitchenDish requireDish(Kitchen kitchen, String itemId) {
+  private static ConfiguredDish requireDish(RestaurantConfiguration kitchen, String itemId) {
     return kitchen.dish(itemId).orElseThrow(() -> ProblemCode.ITEM_UNKNOWN.refused());
   }
 
-  private static Map<String, Object> dishes(Kitchen kitchen) {
+  private static Map<String, Object> dishes(RestaurantConfiguration kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("items", kitchen.dishes());
     shown.put("added", kitchen.added());
@@ -223,23 +223,23 @@ record KitchenApi(CallHandler calls) {
     return shown;
   }
 
-  private static Map<String, Object> hours(Kitchen kitchen) {
+  private static Map<String, Object> hours(RestaurantConfiguration kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("hours", kitchen.hours().toTemplate());
-    shown.put("line", TypedWeek.written(kitchen.hours().toTemplate()));
+    shown.put("line", WeeklyHoursParser.written(kitchen.hours().toTemplate()));
     shown.put("dates", kitchen.hours().datesToTemplate());
     shown.put("lastOrdersMinutes", kitchen.hours().lastOrdersMinutes());
     return shown;
   }
 
-  private static Map<String, Object> pause(Kitchen kitchen) {
+  private static Map<String, Object> pause(RestaurantConfiguration kitchen) {
     Long until = kitchen.pausedUntilMillis();
     Map<String, Object> shown = of(kitchen);
     shown.put("until", until == null ? null : Rfc3339.ofMillis(until));
     return shown;
   }
 
-  private static Map<String, Object> terms(Kitchen kitchen) {
+  private static Map<String, Object> terms(RestaurantConfiguration kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("minimumOrderPence", kitchen.terms().minimumOrderPence());
     shown.put("bands", kitchen.terms().bands());
@@ -248,13 +248,13 @@ record KitchenApi(CallHandler calls) {
     return shown;
   }
 
-  private static Map<String, Object> listed(Kitchen kitchen) {
+  private static Map<String, Object> listed(RestaurantConfiguration kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("listed", kitchen.listed() == null);
     return shown;
   }
 
-  private static Map<String, Object> of(Kitchen kitchen) {
+  private static Map<String, Object> of(RestaurantConfiguration kitchen) {
     Map<String, Object> shown = new LinkedHashMap<>();
     shown.put("restaurantId", kitchen.restaurantId());
     return shown;

@@ -9,8 +9,8 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DeliveryTerms.Zone;
-import grapevine.ordering.text.TypedHours;
-import grapevine.ordering.text.TypedWeek;
+import grapevine.ordering.text.HoursParser;
+import grapevine.ordering.text.WeeklyHoursParser;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ public final class KitchenRequest {
   /**
    * Hours like {@code {"mon-thu": [["17:00", "00:30"]]}}. A day's spans can also be one text, as
    * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. So can the whole week; see {@link
-   * TypedWeek}. Days that are left out are closed.
+   * WeeklyHoursParser}. Days that are left out are closed.
    *
    * @param dates like {@code {"2026-12-25": []}}; left out if they stay as they are
    * @param lastOrdersMinutes how long before closing; 0 for none, left out if it stays as it is
@@ -99,7 +99,7 @@ public final class KitchenRequest {
 
     private Map<String, List<List<String>>> week() {
       if (hours instanceof String line) {
-        return TypedWeek.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
+        return WeeklyHoursParser.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
       }
       unless(
           hours instanceof Map<?, ?> days && !days.isEmpty(),
@@ -111,7 +111,7 @@ public final class KitchenRequest {
     private static List<List<String>> spansOf(String parent, String days, Object sent) {
       String pointer = parent + "/" + days.replace("~", "~0").replace("/", "~1");
       if (sent instanceof String typed) {
-        return read(pointer, () -> TypedHours.spans(typed));
+        return read(pointer, () -> HoursParser.spans(typed));
       }
       unless(
           sent instanceof List<?> list && list.size() <= Bounds.SPANS_A_DAY,
@@ -130,7 +130,7 @@ public final class KitchenRequest {
         spans.add(
             read(
                 pointerOfSpan,
-                () -> TypedHours.span((String) times.get(0), (String) times.get(1))));
+                () -> HoursParser.span((String) times.get(0), (String) times.get(1))));
       }
       return spans;
     }

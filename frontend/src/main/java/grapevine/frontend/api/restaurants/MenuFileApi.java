@@ -22,10 +22,10 @@ import grapevine.menus.PriceUnit;
 import grapevine.menus.ImportReport;
 import grapevine.menus.FileRejectionReason;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -122,12 +122,12 @@ final class MenuFileApi {
     }
   }
 
-  private CompletableFuture<Kitchen> kitchen(ClusterCall call, ApiRequest request) {
+  private CompletableFuture<RestaurantConfiguration> kitchen(ClusterCall call, ApiRequest request) {
     return KitchenApi.kitchen(call, PathIds.restaurant(request), Permission.MANAGE);
   }
 
   private CompletableFuture<Reply> save(
-      ClusterCall call, Kitchen kitchen, MenuImport file, Wanted wanted) {
+      ClusterCall call, RestaurantConfiguration kitchen, MenuImport file, Wanted wanted) {
     if (file.refused() != null) {
       throw refusal(file.refused().name(), whatToDo(file.refused())).refused();
     }
@@ -149,20 +149,20 @@ final class MenuFileApi {
     if (merged.dishes().size() > Bounds.MENU_DISHES) {
       throw ProblemCode.MENU_FULL.refused();
     }
-    KitchenEdit edit =
-        new KitchenEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
+    RestaurantEdit edit =
+        new RestaurantEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
     if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
       throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE)).refused();
     }
     ApiRequest request = call.request();
     // The same file means something else with other parameters, so it is another request.
     String asked = request.path() + " " + wanted.asText();
-    return call.update(call.callId(), CanonicalHash.requestHash(asked, request.body()), edit)
+    return call.update(call.callId(), DerivedIds.requestHash(asked, request.body()), edit)
         .thenApply(acknowledged -> done);
   }
 
   private static MenuMerge.Merged merge(
-      Kitchen kitchen, List<ImportedDish> dishes, boolean replaces) {
+      RestaurantConfiguration kitchen, List<ImportedDish> dishes, boolean replaces) {
     try {
       return MenuMerge.of(kitchen, dishes, replaces);
     } catch (IllegalArgumentException tooLong) {
@@ -206,7 +206,7 @@ final class MenuFileApi {
             kitchen(call, request).thenCompose(kitchen -> reader.run(() -> file(kitchen, format))));
   }
 
-  private static Reply file(Kitchen kitchen, String format) {
+  private static Reply file(RestaurantConfiguration kitchen, String format) {
     List<ImportedDish> dishes = MenuMerge.toFile(kitchen);
     Reply file =
         switch (format) {

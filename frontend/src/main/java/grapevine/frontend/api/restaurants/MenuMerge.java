@@ -4,13 +4,13 @@ import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.KitchenEdit.MenuDish;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.Menu;
-import grapevine.ordering.restaurants.MenuOrder;
+import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.Slug;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,18 +31,18 @@ import java.util.stream.Collectors;
 final class MenuMerge {
   private static final String NO_HEADING = "Menu";
 
-  private final Kitchen kitchen;
+  private final RestaurantConfiguration kitchen;
 
   /** The dishes that the file has not named so far, by id and by name. */
-  private final Map<String, KitchenDish> unnamed = new LinkedHashMap<>();
+  private final Map<String, ConfiguredDish> unnamed = new LinkedHashMap<>();
 
-  private final Map<String, List<KitchenDish>> byName = new HashMap<>();
+  private final Map<String, List<ConfiguredDish>> byName = new HashMap<>();
 
   private final Map<String, String> headings = new HashMap<>();
 
-  private MenuMerge(Kitchen kitchen) {
+  private MenuMerge(RestaurantConfiguration kitchen) {
     this.kitchen = kitchen;
-    for (KitchenDish dish : kitchen.dishes()) {
+    for (ConfiguredDish dish : kitchen.dishes()) {
       unnamed.put(dish.id(), dish);
       byName.computeIfAbsent(key(dish.name()), any -> new ArrayList<>()).add(dish);
     }
@@ -62,22 +62,22 @@ final class MenuMerge {
   /**
    * @param replaces whether dishes that are not in the file leave the menu
    */
-  static Merged of(Kitchen kitchen, List<ImportedDish> file, boolean replaces) {
+  static Merged of(RestaurantConfiguration kitchen, List<ImportedDish> file, boolean replaces) {
     MenuMerge merge = new MenuMerge(kitchen);
-    List<Optional<KitchenDish>> found = file.stream().map(merge::find).toList();
-    Collection<KitchenDish> others = merge.unnamed.values();
+    List<Optional<ConfiguredDish>> found = file.stream().map(merge::find).toList();
+    Collection<ConfiguredDish> others = merge.unnamed.values();
     if (!replaces) {
-      others.stream().filter(KitchenDish::onMenu).forEach(dish -> merge.spelled(dish.category()));
+      others.stream().filter(ConfiguredDish::onMenu).forEach(dish -> merge.spelled(dish.category()));
     }
     List<MenuDish> named = merge.named(file, found);
     Map<String, MenuDish> all = new HashMap<>();
     named.forEach(dish -> all.put(dish.itemId(), dish));
-    for (KitchenDish dish : others) {
+    for (ConfiguredDish dish : others) {
       DishDetails now = dish.detailsWithOptions();
       all.put(dish.id(), new MenuDish(dish.id(), replaces ? now.offMenu() : now));
     }
     int added = (int) found.stream().filter(Optional::isEmpty).count();
-    int removed = replaces ? (int) others.stream().filter(KitchenDish::onMenu).count() : 0;
+    int removed = replaces ? (int) others.stream().filter(ConfiguredDish::onMenu).count() : 0;
     List<MenuDish> dishes = merge.inOrder(named, all);
     int unchanged = merge.unchanged(dishes);
     return new Merged(dishes, added, file.size() - added - unchanged, removed, unchanged);
@@ -87,16 +87,16 @@ final class MenuMerge {
    * Each dish is found once: a file can have two dishes of one name. Without a heading, the name
    * alone will do if no other dish has it.
    */
-  private Optional<KitchenDish> find(ImportedDish dish) {
-    Optional<KitchenDish> found = Optional.ofNullable(dish.id()).map(unnamed::get);
+  private Optional<ConfiguredDish> find(ImportedDish dish) {
+    Optional<ConfiguredDish> found = Optional.ofNullable(dish.id()).map(unnamed::get);
     if (found.isEmpty()) {
-      List<KitchenDish> alike = byName.getOrDefault(key(dish.name()), List.of());
+      List<ConfiguredDish> alike = byName.getOrDefault(key(dish.name()), List.of());
       boolean isOnlyOne = dish.section() == null && alike.size() == 1;
-      String heading = MenuOrder.key(dish.section() == null ? NO_HEADING : dish.section());
+      String heading = MenuSorting.key(dish.section() == null ? NO_HEADING : dish.section());
       found =
           alike.stream()
               .filter(each -> unnamed.containsKey(each.id()))
-              .filter(each -> isOnlyOne || MenuOrder.key(each.category()).equals(heading))
+              .filter(each -> isOnlyOne || MenuSorting.key(each.category()).equals(heading))
               .findFirst();
     }
     found.ifPresent(each -> unnamed.remove(each.id()));
@@ -106,29 +106,29 @@ final class MenuMerge {
   /** Accents count: in some languages they are all that tells two dishes apart. */
   static String key(String name) {
     String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
-    return TypedText.plain(composed).toLowerCase(Locale.ROOT);
+    return TextCleaner.plain(composed).toLowerCase(Locale.ROOT);
   }
 
   /** The first spelling of a heading counts: that of the dishes that stay, or else the file's. */
   private String spelled(String heading) {
-    return headings.computeIfAbsent(MenuOrder.key(heading), any -> heading);
+    return headings.computeIfAbsent(MenuSorting.key(heading), any -> heading);
   }
 
-  private List<MenuDish> named(List<ImportedDish> file, List<Optional<KitchenDish>> found) {
-    Slug ids = new Slug(kitchen.dishes().stream().map(KitchenDish::id).collect(Collectors.toSet()));
+  private List<MenuDish> named(List<ImportedDish> file, List<Optional<ConfiguredDish>> found) {
+    Slug ids = new Slug(kitchen.dishes().stream().map(ConfiguredDish::id).collect(Collectors.toSet()));
     boolean hasSizes = file.stream().anyMatch(OptionMerge::hasSizes);
     List<MenuDish> named = new ArrayList<>();
     for (int i = 0; i < file.size(); i++) {
       ImportedDish dish = file.get(i);
-      Optional<KitchenDish> before = found.get(i);
+      Optional<ConfiguredDish> before = found.get(i);
       String heading =
           dish.section() != null
               ? dish.section()
-              : before.map(KitchenDish::category).orElse(NO_HEADING);
+              : before.map(ConfiguredDish::category).orElse(NO_HEADING);
       named.add(
           new MenuDish(
               before
-                  .map(KitchenDish::id)
+                  .map(ConfiguredDish::id)
                   .orElseGet(() -> ids.unique(Slug.plainLetters(dish.name()))),
               details(dish, spelled(heading), before, OptionMerge.of(dish, before, hasSizes))));
     }
@@ -136,34 +136,34 @@ final class MenuMerge {
   }
 
   private List<MenuDish> inOrder(List<MenuDish> named, Map<String, MenuDish> all) {
-    Map<String, List<KitchenDish>> before =
-        MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category);
-    Map<String, List<MenuDish>> inFile = MenuOrder.byHeading(named, dish -> dish.dish().category());
+    Map<String, List<ConfiguredDish>> before =
+        MenuSorting.byHeading(kitchen.dishes(), ConfiguredDish::category);
+    Map<String, List<MenuDish>> inFile = MenuSorting.byHeading(named, dish -> dish.dish().category());
     List<MenuDish> dishes = new ArrayList<>();
-    for (String heading : MenuOrder.woven(before.keySet(), inFile.keySet())) {
+    for (String heading : MenuSorting.woven(before.keySet(), inFile.keySet())) {
       List<String> staying =
           before.getOrDefault(heading, List.of()).stream()
-              .map(KitchenDish::id)
-              .filter(id -> MenuOrder.key(all.get(id).dish().category()).equals(heading))
+              .map(ConfiguredDish::id)
+              .filter(id -> MenuSorting.key(all.get(id).dish().category()).equals(heading))
               .toList();
       List<String> ids =
           inFile.getOrDefault(heading, List.of()).stream().map(MenuDish::itemId).toList();
-      MenuOrder.woven(staying, ids).forEach(id -> dishes.add(all.get(id)));
+      MenuSorting.woven(staying, ids).forEach(id -> dishes.add(all.get(id)));
     }
     return dishes;
   }
 
   /** How many of the file's dishes are as they were, and where they were among the old ones. */
   private int unchanged(List<MenuDish> dishes) {
-    List<KitchenDish> before =
-        MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category).values().stream()
+    List<ConfiguredDish> before =
+        MenuSorting.byHeading(kitchen.dishes(), ConfiguredDish::category).values().stream()
             .flatMap(List::stream)
             .toList();
-    Set<String> old = before.stream().map(KitchenDish::id).collect(Collectors.toSet());
+    Set<String> old = before.stream().map(ConfiguredDish::id).collect(Collectors.toSet());
     List<MenuDish> after = dishes.stream().filter(dish -> old.contains(dish.itemId())).toList();
     int unchanged = 0;
     for (int i = 0; i < before.size(); i++) {
-      KitchenDish dish = before.get(i);
+      ConfiguredDish dish = before.get(i);
       boolean isSame =
           after.get(i).equals(new MenuDish(dish.id(), dish.detailsWithOptions().sorted()));
       unchanged += isSame && !unnamed.containsKey(dish.id()) ? 1 : 0;
@@ -173,23 +173,23 @@ final class MenuMerge {
 
   /** What a foreign file cannot say stays as it is. A file of our own says everything. */
   private static DishDetails details(
-      ImportedDish dish, String category, Optional<KitchenDish> before, List<Menu.Option> options) {
+      ImportedDish dish, String category, Optional<ConfiguredDish> before, List<Menu.Option> options) {
     boolean isOurs = dish.id() != null;
-    Optional<KitchenDish> kept = isOurs ? Optional.empty() : before;
+    Optional<ConfiguredDish> kept = isOurs ? Optional.empty() : before;
     boolean isStated = dish.allergens() != null;
     List<String> allergens =
-        isStated ? dish.allergens() : kept.map(KitchenDish::allergens).orElse(List.of());
+        isStated ? dish.allergens() : kept.map(ConfiguredDish::allergens).orElse(List.of());
     return new DishDetails(
         category,
         dish.name(),
         dish.pricePence(),
-        dish.diet().isEmpty() ? kept.map(KitchenDish::diet).orElse(List.of()) : sorted(dish.diet()),
+        dish.diet().isEmpty() ? kept.map(ConfiguredDish::diet).orElse(List.of()) : sorted(dish.diet()),
         sorted(allergens),
         dish.onMenu(),
         dish.description() == null
-            ? kept.map(KitchenDish::description).orElse(null)
+            ? kept.map(ConfiguredDish::description).orElse(null)
             : dish.description(),
-        isStated ? Boolean.TRUE : kept.map(KitchenDish::allergensStated).orElse(null),
+        isStated ? Boolean.TRUE : kept.map(ConfiguredDish::allergensStated).orElse(null),
         options);
   }
 
@@ -198,11 +198,11 @@ final class MenuMerge {
   }
 
   /** The dishes as a file of our own has them. */
-  static List<ImportedDish> toFile(Kitchen kitchen) {
+  static List<ImportedDish> toFile(RestaurantConfiguration kitchen) {
     return kitchen.dishes().stream().map(MenuMerge::toFile).toList();
   }
 
-  private static ImportedDish toFile(KitchenDish dish) {
+  private static ImportedDish toFile(ConfiguredDish dish) {
     return new ImportedDish(
         dish.id(),
         dish.category(),

@@ -3,10 +3,10 @@ package grapevine.frontend.api.restaurants;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
-import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.Menu;
-import grapevine.ordering.restaurants.MenuOrder;
-import grapevine.ordering.restaurants.Sizes;
+import grapevine.ordering.restaurants.MenuSorting;
+import grapevine.ordering.restaurants.DishSizes;
 import grapevine.ordering.restaurants.Slug;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,21 +48,21 @@ final class OptionMerge {
    *     its sizes. A plain list of prices says nothing about them
    */
   static List<Menu.Option> of(
-      ImportedDish dish, Optional<KitchenDish> before, boolean fileHasSizes) {
-    List<Menu.Option> old = before.map(KitchenDish::options).orElse(List.of());
+      ImportedDish dish, Optional<ConfiguredDish> before, boolean fileHasSizes) {
+    List<Menu.Option> old = before.map(ConfiguredDish::options).orElse(List.of());
     OptionMerge merge = new OptionMerge(dish.id() != null, old);
     Map<String, Menu.Option> all = new LinkedHashMap<>();
     dish.options().stream().map(merge::option).forEach(option -> all.put(option.id(), option));
     List<String> named = List.copyOf(all.keySet());
     for (Menu.Option option : merge.unnamed) {
-      boolean leaves = merge.isOurs || (fileHasSizes && Sizes.isSizeOf(dish.name(), option));
+      boolean leaves = merge.isOurs || (fileHasSizes && DishSizes.isSizeOf(dish.name(), option));
       if (!leaves) {
         all.put(option.id(), option);
       }
     }
     List<String> staying = old.stream().map(Menu.Option::id).filter(all::containsKey).toList();
-    return Sizes.withoutMadeUpClaims(
-        MenuOrder.woven(staying, named).stream().map(all::get).toList());
+    return DishSizes.withoutMadeUpClaims(
+        MenuSorting.woven(staying, named).stream().map(all::get).toList());
   }
 
   private Menu.Option option(ImportedOption option) {

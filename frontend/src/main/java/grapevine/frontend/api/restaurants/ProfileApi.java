@@ -14,13 +14,13 @@ import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.places.PostcodePlace;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
@@ -60,7 +60,7 @@ record ProfileApi(
         isOwner || operators.isOperator(call),
         "Only an account with the role RESTAURANT, or an operator, can open a restaurant.");
     ProfileRequest body = call.body(ProfileRequest.class);
-    String id = CanonicalHash.restaurantId(call.callId());
+    String id = DerivedIds.restaurantId(call.callId());
     return profile(call, body, Optional.empty())
         .thenCompose(profile -> open(call, body, id, profile, isOwner));
   }
@@ -71,7 +71,7 @@ record ProfileApi(
       String id,
       RestaurantProfile profile,
       boolean isOwner) {
-    Operation opened = new KitchenEdit.SetProfile(id, profile, calls.nowMillis());
+    Operation opened = new RestaurantEdit.SetProfile(id, profile, calls.nowMillis());
     return call.whenReadable(opened)
         .thenCompose(
             ready -> isOwner ? own(call, body, id) : CompletableFuture.completedFuture(null))
@@ -85,7 +85,7 @@ record ProfileApi(
   }
 
   private static CompletableFuture<Void> own(ClusterCall call, ProfileRequest body, String id) {
-    Operation given = new GiveRestaurant(id, call.viewer().accountId());
+    Operation given = new SetRestaurantOwner(id, call.viewer().accountId());
     return call.force(call.callIdOfStep("owner"), call.requestHash(body), given)
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
@@ -116,7 +116,7 @@ record ProfileApi(
         .thenCompose(now -> profile(call, body, Optional.of(now)))
         .thenCompose(
             profile ->
-                call.update(body, new KitchenEdit.SetProfile(id, profile, calls.nowMillis())))
+                call.update(body, new RestaurantEdit.SetProfile(id, profile, calls.nowMillis())))
         .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
         .thenApply(seen -> seen.answer().profile())
         .thenCompose(changed -> affected(call, id).afterProfile(new Shown(id, changed), changed));
@@ -143,7 +143,7 @@ record ProfileApi(
         .thenCompose(allowed -> found(call, id))
         .thenCompose(
             known ->
-                call.update(body, new KitchenEdit.SetListed(id, body.listed(), calls.nowMillis())))
+                call.update(body, new RestaurantEdit.SetListed(id, body.listed(), calls.nowMillis())))
         .thenCompose(
             acknowledged ->
                 affected(call, id).afterListing(new ListedReply(id, body.listed()), body.listed()));

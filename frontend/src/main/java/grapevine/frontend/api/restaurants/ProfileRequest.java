@@ -5,8 +5,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantProfile;
-import grapevine.ordering.text.TypedDistricts;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.ParsedDistricts;
+import grapevine.ordering.text.TextCleaner;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -137,7 +137,7 @@ public record ProfileRequest(
     EditRefused.unless(
         cuisines.size() <= Bounds.CUISINES
             && cuisines.stream()
-                .allMatch(each -> each != null && TypedText.length(each) <= Bounds.NAME_CHARS),
+                .allMatch(each -> each != null && TextCleaner.length(each) <= Bounds.NAME_CHARS),
         "/cuisines",
         "Give at most " + Bounds.CUISINES + " cuisines.");
     return cuisines.stream().map(String::strip).filter(each -> !each.isEmpty()).distinct().toList();
@@ -170,7 +170,7 @@ public record ProfileRequest(
           sent.get(i) != null,
           pointer + "/" + i,
           "A district is the first half of a postcode, like LS6.");
-      TypedDistricts read = TypedDistricts.of(sent.get(i));
+      ParsedDistricts read = ParsedDistricts.of(sent.get(i));
       EditRefused.unless(read.unread() == null, pointer + "/" + i, read.complaint());
       districts.addAll(read.districts());
       EditRefused.unless(

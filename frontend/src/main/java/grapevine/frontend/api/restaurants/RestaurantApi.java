@@ -19,7 +19,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
-import grapevine.ordering.text.TypedWeek;
+import grapevine.ordering.text.WeeklyHoursParser;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +91,7 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
       @JsonInclude(JsonInclude.Include.NON_NULL) String until) {
     static Opening of(OpeningHours hours, long nowMillis) {
       return new Opening(
-          TypedWeek.written(hours.toTemplate()),
+          WeeklyHoursParser.written(hours.toTemplate()),
           hours.toTemplate(),
           hours.datesToTemplate(),
           hours.openUntil(nowMillis).orElse(null));

@@ -9,9 +9,9 @@ import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.MenuOrder;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
@@ -42,10 +42,10 @@ record VatApi(CallHandler calls) {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Dish(String id, String category, String name, Integer percent) {}
 
-  private record Stated(Kitchen kitchen, Vat vat) {
+  private record Stated(RestaurantConfiguration kitchen, Vat vat) {
     Reply reply() {
       List<Dish> dishes =
-          MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category).values().stream()
+          MenuSorting.byHeading(kitchen.dishes(), ConfiguredDish::category).values().stream()
               .flatMap(List::stream)
               .map(it -> new Dish(it.id(), it.category(), it.name(), vat.percents().get(it.id())))
               .toList();

@@ -1,11 +1,11 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.restaurants.Kitchen;
-import grapevine.ordering.restaurants.KitchenDish;
-import grapevine.ordering.restaurants.MenuOrder;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.Vat;
-import grapevine.ordering.text.TypedVatNumber;
+import grapevine.ordering.text.VatNumberParser;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -43,13 +43,13 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
     }
   }
 
-  Vat onto(Vat now, Kitchen kitchen) {
+  Vat onto(Vat now, RestaurantConfiguration kitchen) {
     Set<String> ids = new HashSet<>();
     kitchen.dishes().forEach(dish -> ids.add(dish.id()));
     Map<String, Integer> percents = new TreeMap<>(now.percents());
     percents.keySet().retainAll(ids);
-    Map<String, List<KitchenDish>> headings =
-        MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category);
+    Map<String, List<ConfiguredDish>> headings =
+        MenuSorting.byHeading(kitchen.dishes(), ConfiguredDish::category);
     Integer delivery = now.deliveryPercent();
     for (int i = 0; i < rates.size(); i++) {
       Rate rate = rates.get(i);
@@ -90,7 +90,7 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
   }
 
   private static Collection<String> dishes(
-      Rate rate, Map<String, List<KitchenDish>> headings, Set<String> all, String pointer) {
+      Rate rate, Map<String, List<ConfiguredDish>> headings, Set<String> all, String pointer) {
     if (rate.of == Target.ALL_DISHES) {
       return all;
     }
@@ -98,13 +98,13 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
       EditRefused.unless(all.contains(rate.which), pointer, "The menu has no dish with this id.");
       return List.of(rate.which);
     }
-    List<KitchenDish> found = headings.get(MenuOrder.key(rate.which));
+    List<ConfiguredDish> found = headings.get(MenuSorting.key(rate.which));
     EditRefused.unless(found != null, pointer, "The menu has no heading \"" + rate.which + "\".");
-    return found.stream().map(KitchenDish::id).toList();
+    return found.stream().map(ConfiguredDish::id).toList();
   }
 
   private String typedNumber() {
-    Optional<String> parsed = TypedVatNumber.parse(number);
+    Optional<String> parsed = VatNumberParser.parse(number);
     EditRefused.unless(
         number.isBlank() || parsed.isPresent(),
         "/number",

@@ -104,11 +104,11 @@ public record ReviewApi(CallHandler calls) {
             });
   }
 
-  private static Query<MessageQuery.FoundOrderPart> partOf(ClusterCall call, String orderId) {
-    return new MessageQuery.GetOrderPart(orderId, call.viewer());
+  private static Query<MessageQuery.FoundOrderRoles> partOf(ClusterCall call, String orderId) {
+    return new MessageQuery.GetOrderRoles(orderId, call.viewer());
   }
 
-  private static void requireMayReview(MessageQuery.FoundOrderPart part) {
+  private static void requireMayReview(MessageQuery.FoundOrderRoles part) {
     if (!part.actors().contains(Actor.CUSTOMER)) {
       throw ProblemCode.NOT_ALLOWED.refused("Only the customer can review the order.");
     }
@@ -126,7 +126,7 @@ public record ReviewApi(CallHandler calls) {
   }
 
   private CompletableFuture<Reply> make(
-      ClusterCall call, ReviewRequest body, MessageQuery.FoundOrderPart part) {
+      ClusterCall call, ReviewRequest body, MessageQuery.FoundOrderRoles part) {
     WriteReview facts =
         new WriteReview(
             part.orderId(),

@@ -5,7 +5,7 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.ordering.Operation;
-import grapevine.ordering.shops.SetShopAddress;
+import grapevine.ordering.shops.SetShopSlug;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,7 +40,7 @@ public final class FirstAddress {
   private static CompletableFuture<ShopQuery.FoundShop> ask(
       ClusterCall call, ShopQuery.FoundShop found) {
     String id = found.shop().restaurantId();
-    Operation first = new SetShopAddress(id, found.wishes(), true);
+    Operation first = new SetShopSlug(id, found.wishes(), true);
     // All who ask at once make the same update, so it is decided once.
     Hash128 callId = Hash128.of("grapevine/first-address/1", Json.bytes(first));
     return call.force(callId, callId, first)

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.shops;
 
 import grapevine.ordering.Money;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -97,7 +97,7 @@ record MenuView(
   /** The server knows no postcode, so the way may add minutes and pence. */
   private static List<Term> terms(RestaurantSummary restaurant, boolean isFlat) {
     boolean delivers =
-        restaurant.services() == null || restaurant.services().contains(Service.DELIVERY);
+        restaurant.services() == null || restaurant.services().contains(FulfilmentType.DELIVERY);
     String minutes =
         restaurant.etaMinutes().get(0) + "\u2013" + restaurant.etaMinutes().get(1) + " min";
     Term time =

@@ -9,7 +9,7 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.shops.ShopSlug;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -34,7 +34,7 @@ public record QrCodeApi(CallHandler calls) {
       throw ProblemCode.NOT_FOUND.refused();
     }
     return ShopApi.origin(calls.forPage(request))
-        .thenApply(origin -> svg(origin + ShopAddress.PATH + address))
+        .thenApply(origin -> svg(origin + ShopSlug.PATH + address))
         .thenApply(svg -> Reply.of(200, "image/svg+xml", svg.getBytes(StandardCharsets.UTF_8)));
   }
 

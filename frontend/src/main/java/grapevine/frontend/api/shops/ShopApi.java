@@ -21,8 +21,8 @@ import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import grapevine.ordering.shops.SetDishPhoto;
-import grapevine.ordering.shops.SetLook;
-import grapevine.ordering.shops.SetShopAddress;
+import grapevine.ordering.shops.SetShopBranding;
+import grapevine.ordering.shops.SetShopSlug;
 import grapevine.ordering.shops.Shop;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.List;
@@ -103,11 +103,11 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
 
   /** The look comes last, so that nothing has changed if a photo or the address is refused. */
   private CompletableFuture<?> change(ClusterCall call, ShopEdit body, Shop now) {
-    Optional<SetLook> look = body.newLook(now, call.nowMillis());
+    Optional<SetShopBranding> look = body.newLook(now, call.nowMillis());
     Optional<String> address = body.newAddress(now);
     CompletableFuture<Void> moved =
-        requireUploaded("/logo", look.map(SetLook::logo), now.logo())
-            .thenCompose(known -> requireUploaded("/cover", look.map(SetLook::cover), now.cover()))
+        requireUploaded("/logo", look.map(SetShopBranding::logo), now.logo())
+            .thenCompose(known -> requireUploaded("/cover", look.map(SetShopBranding::cover), now.cover()))
             .thenCompose(
                 known ->
                     address
@@ -118,7 +118,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
 
   private static CompletableFuture<Void> move(
       ClusterCall call, ShopEdit body, String id, String wish) {
-    Operation set = new SetShopAddress(id, List.of(wish), false);
+    Operation set = new SetShopSlug(id, List.of(wish), false);
     return call.askIfKnown(new ShopQuery.GetShop(wish))
         .thenAccept(
             sameId -> {
@@ -137,7 +137,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
                 throw ProblemCode.FIELD_INVALID.refusedAt(
                     "/address",
                     "This shop has had "
-                        + SetShopAddress.ADDRESSES_MAX
+                        + SetShopSlug.ADDRESSES_MAX
                         + " addresses. Choose one of those.");
               }
               ForcedCall.requireDone(ruled.result());

@@ -4,10 +4,10 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.shops.Photo;
-import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopBranding;
 import grapevine.ordering.shops.Shop;
-import grapevine.ordering.shops.ShopAddress;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.shops.ShopSlug;
+import grapevine.ordering.text.TextCleaner;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -26,19 +26,19 @@ record ShopEdit(String address, String colour, String logo, String cover) {
     if (address.length() > Bounds.NOTE_CHARS) {
       throw wrongLength();
     }
-    String typed = LINK.matcher(TypedText.plain(address)).replaceAll("");
+    String typed = LINK.matcher(TextCleaner.plain(address)).replaceAll("");
     if (typed.equals(now.address())) {
       return Optional.empty();
     }
-    if (ShopAddress.hasOtherScript(typed)) {
+    if (ShopSlug.hasOtherScript(typed)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/address", "Write the address with the letters a to z, digits and dashes.");
     }
-    String wish = ShopAddress.of(typed);
-    if (wish.length() < ShopAddress.CHARS_MIN || wish.length() > ShopAddress.CHARS_MAX) {
+    String wish = ShopSlug.of(typed);
+    if (wish.length() < ShopSlug.CHARS_MIN || wish.length() > ShopSlug.CHARS_MAX) {
       throw wrongLength();
     }
-    if (ShopAddress.isLikeId(wish)) {
+    if (ShopSlug.isLikeId(wish)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/address", "This looks like the id of a restaurant. Begin with your name.");
     }
@@ -46,12 +46,12 @@ record ShopEdit(String address, String colour, String logo, String cover) {
   }
 
   /** Empty if the look is not named. */
-  Optional<SetLook> newLook(Shop now, long atMillis) {
+  Optional<SetShopBranding> newLook(Shop now, long atMillis) {
     if (colour == null && logo == null && cover == null) {
       return Optional.empty();
     }
     return Optional.of(
-        new SetLook(
+        new SetShopBranding(
             now.restaurantId(),
             colour == null ? now.colour() : cleanColour(),
             hash("/logo", logo, now.logo()),
@@ -72,9 +72,9 @@ record ShopEdit(String address, String colour, String logo, String cover) {
     return ProblemCode.FIELD_INVALID.refusedAt(
         "/address",
         "An address has "
-            + ShopAddress.CHARS_MIN
+            + ShopSlug.CHARS_MIN
             + " to "
-            + ShopAddress.CHARS_MAX
+            + ShopSlug.CHARS_MAX
             + " letters, digits and dashes.");
   }
 
@@ -90,7 +90,7 @@ record ShopEdit(String address, String colour, String logo, String cover) {
     if (colour.isBlank()) {
       return null;
     }
-    Matcher hex = COLOUR.matcher(TypedText.plain(colour).toLowerCase(Locale.ROOT));
+    Matcher hex = COLOUR.matcher(TextCleaner.plain(colour).toLowerCase(Locale.ROOT));
     if (!hex.matches()) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/colour", "Give the colour as six hex digits, such as #1f7a4d.");

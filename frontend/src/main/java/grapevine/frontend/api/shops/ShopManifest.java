@@ -13,7 +13,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import grapevine.ordering.shops.Shop;
-import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.shops.ShopQuery;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ record ShopManifest(CallHandler calls) {
   private static Reply manifest(Shop shop, String name) {
     ObjectNode app = Json.read(WebPages.bytes("app/customer.webmanifest"), ObjectNode.class);
     app.remove(List.of("short_name", "description"));
-    app.put("id", ShopAddress.PATH + shop.restaurantId()).put("name", name);
+    app.put("id", ShopSlug.PATH + shop.restaurantId()).put("name", name);
     app.put("start_url", shop.path());
     if (shop.colour() != null) {
       app.put("theme_color", shop.colour()).put("background_color", shop.colour());

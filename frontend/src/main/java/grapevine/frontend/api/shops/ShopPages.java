@@ -10,9 +10,9 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.shops.Shop;
-import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.shops.ShopQuery;
-import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TextCleaner;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ public final class ShopPages {
   private CompletableFuture<Reply> shop(ApiRequest request) {
 
     // People type it from leaflets, and their phones begin with a capital.
-    String address = TypedText.plain(request.capture(0)).toLowerCase(Locale.ROOT);
+    String address = TextCleaner.plain(request.capture(0)).toLowerCase(Locale.ROOT);
     if (address.isBlank() || address.length() > Bounds.NOTE_CHARS) {
       return CompletableFuture.completedFuture(unknown.page(404, request));
     }
@@ -85,7 +85,7 @@ public final class ShopPages {
 
   private static CompletableFuture<ShopQuery.FoundShop> find(ClusterCall call, String address) {
     if (call.level() < FeatureLevel.SIXTH) {
-      return ShopApi.plain(call, ShopAddress.idIn(address));
+      return ShopApi.plain(call, ShopSlug.idIn(address));
     }
     return call.ask(new ShopQuery.FindShop(address)).thenApply(ClusterCall.Seen::answer);
   }

@@ -7,7 +7,7 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.shops.ShopQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public record SitemapApi(CallHandler calls) {
                     IntStream.rangeClosed(1, found.pages())
                         .mapToObj(number -> origin + SITEMAP + "?page=" + number));
               }
-              Stream<String> shops = found.addresses().stream().map(it -> ShopAddress.PATH + it);
+              Stream<String> shops = found.addresses().stream().map(it -> ShopSlug.PATH + it);
               return list(
                   "urlset",
                   "url",

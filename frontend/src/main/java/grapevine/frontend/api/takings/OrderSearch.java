@@ -4,18 +4,18 @@ import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.text.SoughtText;
+import grapevine.ordering.text.SearchTerm;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds orders by what a caller on the phone may say: number, name, phone or dish. */
 final class OrderSearch implements Predicate<Order> {
   private final Optional<String> number;
-  private final SoughtText text;
+  private final SearchTerm text;
 
   OrderSearch(String typed) {
     this.number = OrderNumber.parse(typed);
-    this.text = new SoughtText(typed);
+    this.text = new SearchTerm(typed);
   }
 
   @Override

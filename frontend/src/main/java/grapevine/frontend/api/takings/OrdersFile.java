@@ -2,13 +2,13 @@ package grapevine.frontend.api.takings;
 
 import grapevine.menus.CsvFile;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Service;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.takings.MoneyTaken;
-import grapevine.ordering.takings.Way;
+import grapevine.ordering.takings.CashReport;
+import grapevine.ordering.takings.ReportedPaymentMethod;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -69,11 +69,11 @@ final class OrdersFile {
     List<String> cells = new ArrayList<>();
     cells.add(OrderNumber.of(order.id()));
     cells.add(time(order.placedAt()));
-    cells.add(order.service() == Service.DELIVERY ? "Delivery" : "Collection");
+    cells.add(order.service() == FulfilmentType.DELIVERY ? "Delivery" : "Collection");
     cells.add(order.status());
     cells.add(to == null ? "" : to.name());
     cells.add(to == null ? "" : phone(to.phone()));
-    cells.add(to == null || order.service() == Service.COLLECTION ? "" : address(to));
+    cells.add(to == null || order.service() == FulfilmentType.COLLECTION ? "" : address(to));
     cells.add(order.postcode() == null ? "" : order.postcode().toString());
     cells.add(order.lines().stream().map(OrdersFile::dish).collect(Collectors.joining(", ")));
     cells.add(text(order.note()));
@@ -98,8 +98,8 @@ final class OrdersFile {
 
   /** The order's line in the cash book, so that the columns add up to that of the takings. */
   private static void addMoney(Order order, List<String> cells) {
-    MoneyTaken money = MoneyTaken.of(order);
-    for (Way way : List.of(Way.CASH, Way.CARD_AT_DOOR, Way.AT_DOOR, Way.ONLINE)) {
+    CashReport money = CashReport.of(order);
+    for (ReportedPaymentMethod way : List.of(ReportedPaymentMethod.CASH, ReportedPaymentMethod.CARD_AT_DOOR, ReportedPaymentMethod.AT_DOOR, ReportedPaymentMethod.ONLINE)) {
       cells.add(pounds(money.pence(way)));
     }
     for (long pence :

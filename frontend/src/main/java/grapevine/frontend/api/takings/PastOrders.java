@@ -75,8 +75,8 @@ record PastOrders(ClusterCall call, String restaurantId) {
    * @param cursor null for the newest orders
    */
   CompletableFuture<Void> read(String cursor, Reader reader) {
-    OrderQuery.ListInbox query =
-        new OrderQuery.ListInbox(restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);
+    OrderQuery.ListKitchenOrders query =
+        new OrderQuery.ListKitchenOrders(restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);
     return call.ask(query)
         .thenCompose(
             seen -> {

@@ -13,7 +13,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.takings.BusinessDay;
@@ -104,14 +104,14 @@ public record TakingsApi(CallHandler calls) {
           Found found = new Found(wanted);
           return new PastOrders(call, restaurantId)
               .read(start, found)
-              .thenApply(done -> Reply.json(200, new ShownOrder.Page(found.items, found.next)));
+              .thenApply(done -> Reply.json(200, new OrderResponse.Page(found.items, found.next)));
         });
   }
 
   /** Collects matches until a page is full, or enough orders were searched. */
   private static final class Found implements PastOrders.Reader {
     private final OrderSearch wanted;
-    private final List<ShownOrder> items = new ArrayList<>();
+    private final List<OrderResponse> items = new ArrayList<>();
     private String next;
     private int searched;
 
@@ -123,7 +123,7 @@ public record TakingsApi(CallHandler calls) {
     public boolean take(OrderPage page, int durability) {
       page.items().stream()
           .filter(wanted)
-          .forEach(order -> items.add(ShownOrder.of(order, durability)));
+          .forEach(order -> items.add(OrderResponse.of(order, durability)));
       searched += page.items().size();
       next = page.nextCursor();
       return items.isEmpty() && searched < SEARCHED_MAX;

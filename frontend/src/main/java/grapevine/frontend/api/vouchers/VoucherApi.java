@@ -19,7 +19,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.RestaurantQuery;
-import grapevine.ordering.text.TypedVoucher;
+import grapevine.ordering.text.VoucherCodeParser;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -50,7 +50,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
       int limit,
       @JsonInclude(JsonInclude.Include.NON_NULL) Integer limitPerCustomer) {
     VoucherRequest {
-      code = new IssueVoucher(TypedVoucher.clean(code), discountPence, limit).code();
+      code = new IssueVoucher(VoucherCodeParser.clean(code), discountPence, limit).code();
       if (limitPerCustomer != null && (limitPerCustomer < 1 || limitPerCustomer > limit)) {
         throw new InvalidFieldException("limitPerCustomer", "limitPerCustomer must be from 1 to limit");
       }
@@ -98,7 +98,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
   private CompletableFuture<Reply> all(ClusterCall call) {
     operators.require(call);
     return page(
-        call, null, TypedVoucher.clean(call.request().parameters().text("code").orElse(null)));
+        call, null, VoucherCodeParser.clean(call.request().parameters().text("code").orElse(null)));
   }
 
   private CompletableFuture<Reply> own(ClusterCall call) {
@@ -120,7 +120,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
     if (!operators.hasCredential(call)) {
       CallerRights.requireAccount(call);
     }
-    return find(call, TypedVoucher.clean(call.request().capture(0)))
+    return find(call, VoucherCodeParser.clean(call.request().capture(0)))
         .thenCompose(
             voucher ->
                 requireIssuer(call, voucher).thenApply(allowed -> new EndVoucher(voucher.code())))

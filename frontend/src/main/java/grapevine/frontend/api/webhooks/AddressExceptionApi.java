@@ -10,7 +10,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.WebhookQuery;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ record AddressExceptionApi(CallHandler calls, OperatorRights operators) {
   record Exceptions(List<String> addresses) {
     Exceptions {
       Bounds.present("addresses", addresses);
-      addresses = Bounds.list("addresses", addresses, SetAddressExceptions.COUNT_MAX);
+      addresses = Bounds.list("addresses", addresses, SetAddressAllowlist.COUNT_MAX);
     }
   }
 
@@ -38,7 +38,7 @@ record AddressExceptionApi(CallHandler calls, OperatorRights operators) {
         .thenCompose(
             ready ->
                 call.show(
-                    new WebhookQuery.GetAddressExceptions(),
+                    new WebhookQuery.GetAddressAllowlist(),
                     found -> new Exceptions(found.addresses())));
   }
 
@@ -54,9 +54,9 @@ record AddressExceptionApi(CallHandler calls, OperatorRights operators) {
             "/addresses/" + i, "Exception " + (i + 1) + " is wrong. " + e.getMessage());
       }
     }
-    SetAddressExceptions operation = new SetAddressExceptions(List.copyOf(clean));
+    SetAddressAllowlist operation = new SetAddressAllowlist(List.copyOf(clean));
     return ForcedCall.decide(call, operation, operation)
-        .thenCompose(done -> call.readBack(new WebhookQuery.GetAddressExceptions()))
+        .thenCompose(done -> call.readBack(new WebhookQuery.GetAddressAllowlist()))
         .thenApply(seen -> Reply.json(200, new Exceptions(seen.answer().addresses())));
   }
 }

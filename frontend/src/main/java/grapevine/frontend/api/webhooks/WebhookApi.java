@@ -22,7 +22,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.ResendDelivery;
-import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.TestWebhook;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookQuery;
@@ -140,7 +140,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
               requireState(webhook, Set.of(Webhook.State.ON, Webhook.State.OFF));
               Webhook.State to = body.on ? Webhook.State.ON : Webhook.State.OFF;
               return decide(
-                      call, body, new SwitchWebhook(webhook.id(), to), ProblemCode.WEBHOOK_OFF)
+                      call, body, new SetWebhookState(webhook.id(), to), ProblemCode.WEBHOOK_OFF)
                   .thenCompose(done -> listAgain(call, webhook));
             });
   }
@@ -150,7 +150,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
     return own(call)
         .thenCompose(
             webhook -> {
-              SwitchWebhook remove = new SwitchWebhook(webhook.id(), Webhook.State.REMOVED);
+              SetWebhookState remove = new SetWebhookState(webhook.id(), Webhook.State.REMOVED);
               return ForcedCall.decide(call, remove, remove)
                   .thenCompose(done -> listAgain(call, webhook));
             });
@@ -209,7 +209,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
     return call.force(call.callId(), call.requestHash(body), operation)
         .thenAccept(
             ruled -> {
-              if (ruled.result() instanceof ForcedResult.Overtaken) {
+              if (ruled.result() instanceof ForcedResult.Superseded) {
                 throw ifOvertaken.refused();
               }
               ForcedCall.requireDone(ruled.result());

@@ -7,7 +7,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +31,7 @@ class LinkTest {
 
   @Test
   void a_link_says_what_it_allows_and_works_once() {
-    String secret = takeaway.invite(Job.COOK);
+    String secret = takeaway.invite(StaffRole.COOK);
     assertThat(look(secret).text("restaurantName")).isEqualTo("Oak");
     assertThat(look(" " + secret.toUpperCase(Locale.ROOT)).text("job")).isEqualTo("COOK");
 
@@ -47,14 +47,14 @@ class LinkTest {
 
   @Test
   void a_link_that_was_not_copied_whole_does_not_work() {
-    String cut = takeaway.invite(Job.COOK).substring(1);
+    String cut = takeaway.invite(StaffRole.COOK).substring(1);
     assertThat(look(cut).refusal()).isEqualTo(GONE);
     assertThat(join(cut, "Kim").refusal()).isEqualTo(GONE);
   }
 
   @Test
   void an_invitation_lasts_a_week_and_a_reset_a_day() {
-    String invitation = takeaway.invite(Job.COOK);
+    String invitation = takeaway.invite(StaffRole.COOK);
     String reset = issue("{'purpose':'RESET','account':'owner'}");
     frontEnd.skipMillis(Duration.ofDays(1).toMillis());
     assertThat(look(reset).refusal()).isEqualTo(GONE);
@@ -78,7 +78,7 @@ class LinkTest {
 
   @Test
   void a_link_still_works_after_a_refusal() {
-    String secret = takeaway.invite(Job.DRIVER);
+    String secret = takeaway.invite(StaffRole.DRIVER);
     String bare = "{'secret':'" + secret + "'}";
     assertThat(join(secret, "Owner").refusal()).isEqualTo("409 NAME_TAKEN");
     assertThat(Person.guest(frontEnd).post("/v1/links/use", bare).text("pointer"))
@@ -90,7 +90,7 @@ class LinkTest {
 
   @Test
   void an_invitation_ends_when_its_owner_loses_the_restaurant() {
-    String secret = takeaway.invite(Job.MANAGER);
+    String secret = takeaway.invite(StaffRole.MANAGER);
     done(takeaway.operator().put(takeaway.path() + "/owner", "{'account':null}"));
     assertThat(look(secret).refusal()).isEqualTo(GONE);
     assertThat(join(secret, "Mia").refusal()).isEqualTo(GONE);

@@ -10,7 +10,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.accounts.ChangePassword;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +109,7 @@ class PasswordAndSessionTest {
                 guest.post("/v1/accounts", "{" + account + "}"),
                 guest.post(
                     "/v1/links/use",
-                    "{'secret':'" + takeaway.invite(Job.COOK) + "'," + account + "}"),
+                    "{'secret':'" + takeaway.invite(StaffRole.COOK) + "'," + account + "}"),
                 reset(resetLink(), common),
                 change(phone, OLD, common)))
         .allSatisfy(

@@ -11,9 +11,9 @@ import grapevine.frontend.fake.Shop;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import java.io.IOException;
 import java.util.List;
 import okhttp3.Response;
@@ -35,7 +35,7 @@ class StaffTest {
 
   @Test
   void a_job_counts_at_its_own_restaurant_only() {
-    Person manager = takeaway.hire("mia", Job.MANAGER);
+    Person manager = takeaway.hire("mia", StaffRole.MANAGER);
     String other = "/v1/restaurants/" + new Shop(frontEnd).id();
     assertThat(manager.get(takeaway.path() + "/takings").status()).isEqualTo(200);
     assertThat(manager.get(other + "/takings").refusal()).isEqualTo("403 NOT_ALLOWED");
@@ -44,7 +44,7 @@ class StaffTest {
 
   @Test
   void a_new_job_counts_at_once_and_the_session_names_its_permissions() {
-    Person kim = takeaway.hire("kim", Job.COOK);
+    Person kim = takeaway.hire("kim", StaffRole.COOK);
     assertThat(kim.get(takeaway.path() + "/takings").refusal()).isEqualTo("403 NOT_ALLOWED");
 
     done(setJob("kim", "MANAGER"));
@@ -76,11 +76,11 @@ class StaffTest {
   @Test
   void a_removed_cooks_stream_ends_and_other_front_ends_refuse_within_five_seconds()
       throws IOException {
-    Person kim = takeaway.hire("kim", Job.COOK);
+    Person kim = takeaway.hire("kim", StaffRole.COOK);
     try (Response stream = kim.watch("orders:" + takeaway.id())) {
       StreamedEvent.next(stream);
       // As if at another front end.
-      frontEnd.cluster().force(new SetJob(takeaway.id(), "kim", null));
+      frontEnd.cluster().force(new SetStaffRole(takeaway.id(), "kim", null));
       StreamedEvent.requireEnd(stream);
     }
     frontEnd.skipMillis(5_000);
@@ -89,7 +89,7 @@ class StaffTest {
 
   @Test
   void a_deleted_account_leaves_the_staff() {
-    done(takeaway.hire("kim", Job.COOK).delete("/v1/accounts/kim"));
+    done(takeaway.hire("kim", StaffRole.COOK).delete("/v1/accounts/kim"));
     assertThat(takeaway.owner().ids(takeaway.path() + "/staff")).isEmpty();
   }
 
@@ -97,11 +97,11 @@ class StaffTest {
   void a_full_staff_takes_nobody_and_the_link_waits_for_a_place() {
     for (int n = 0; n < Bounds.STAFF; n++) {
       frontEnd.bearer("cook" + n, Role.CUSTOMER);
-      frontEnd.cluster().force(new SetJob(takeaway.id(), "cook" + n, Job.COOK));
+      frontEnd.cluster().force(new SetStaffRole(takeaway.id(), "cook" + n, StaffRole.COOK));
     }
     String use =
         "{'secret':'%s','name':'Kim','password':'olives and oil'}"
-            .formatted(takeaway.invite(Job.COOK));
+            .formatted(takeaway.invite(StaffRole.COOK));
     Person kim = Person.guest(frontEnd);
     assertThat(kim.post("/v1/links/use", use).refusal()).isEqualTo("409 STAFF_FULL");
 
@@ -114,7 +114,7 @@ class StaffTest {
   void a_person_has_a_limited_number_of_jobs() {
     frontEnd.bearer("dev", Role.COURIER);
     for (int n = 0; n < Bounds.JOBS; n++) {
-      frontEnd.cluster().force(new SetJob("r" + n, "dev", Job.DRIVER));
+      frontEnd.cluster().force(new SetStaffRole("r" + n, "dev", StaffRole.DRIVER));
     }
     assertThat(setJob("dev", "DRIVER").refusal()).isEqualTo("409 STAFF_FULL");
   }

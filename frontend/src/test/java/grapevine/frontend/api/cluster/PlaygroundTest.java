@@ -11,7 +11,7 @@ import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.Access;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
 import grapevine.stripe.StripeEvents;
 import java.io.IOException;
@@ -119,7 +119,7 @@ class PlaygroundTest {
             .formatted(callId.hex()));
     JsonNode found = frontEnd.get("/v1/cluster/steps").json();
     assertThat(found.at("/replicaManagers/0/steps/0/records/0/update").asText())
-        .isEqualTo(CanonicalHash.orderId(callId).substring(2, 10));
+        .isEqualTo(DerivedIds.orderId(callId).substring(2, 10));
     assertThat(found.at("/replicaManagers/1/steps")).isEmpty();
   }
 }

@@ -11,7 +11,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,7 +93,7 @@ class ContactsApiTest {
     assertThat(refused.refusal()).isEqualTo("400 FIELD_INVALID");
     assertThat(refused.text("pointer")).isEqualTo("/endpoint");
 
-    frontEnd.cluster().force(new SetAddressExceptions(List.of(OutboundDestination.exception(own))));
+    frontEnd.cluster().force(new SetAddressAllowlist(List.of(OutboundDestination.exception(own))));
 
     assertThat(ann.post(SUBSCRIPTIONS, toOwn).status()).isEqualTo(200);
   }

@@ -12,24 +12,24 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.outbox.Batch;
-import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.outbox.OutboxEffect;
-import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.Occasion;
-import grapevine.ordering.telling.SaveCursor;
-import grapevine.ordering.telling.Tell;
-import grapevine.ordering.telling.Telling;
-import grapevine.ordering.telling.Unannounced;
-import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.notifications.UnannouncedOrders;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.VectorTimestamp;
@@ -68,7 +68,7 @@ class CustomersAreToldTest {
     assertThat(after(cat, id, "pick-up")).containsExactly("phone OUT_FOR_DELIVERY");
     assertThat(after(cat, id, "deliver")).containsExactly("phone COMPLETED");
     assertThat(listeners.heard()).isEmpty();
-    assertThat(listeners.listed(Subjects.ofUnannounced())).isEmpty();
+    assertThat(listeners.listed(IndexKeys.ofUnannounced())).isEmpty();
   }
 
   @Test
@@ -96,7 +96,7 @@ class CustomersAreToldTest {
   @Test
   void the_customer_hears_when_the_order_for_tomorrow_expires() {
     listeners.giveEmail("ann");
-    long tomorrow = Quarter.of(frontEnd.nowMillis() + Duration.ofDays(1).toMillis());
+    long tomorrow = QuarterHour.of(frontEnd.nowMillis() + Duration.ofDays(1).toMillis());
     String id =
         done(ann.post("/v1/orders", shop.order(",'wantedAt':'" + Rfc3339.ofMillis(tomorrow) + "'")))
             .path("id")
@@ -166,7 +166,7 @@ class CustomersAreToldTest {
 
     shop.accepted();
 
-    assertThat(listeners.listed(Subjects.ofUnannounced())).isEmpty();
+    assertThat(listeners.listed(IndexKeys.ofUnannounced())).isEmpty();
   }
 
   @Test
@@ -186,7 +186,7 @@ class CustomersAreToldTest {
 
     // This member wants the messages, and cannot send them.
     frontEnd.cluster().outbox(Map.of()).run();
-    assertThat(listeners.listed(Subjects.ofWantedActions())).hasSize(2);
+    assertThat(listeners.listed(IndexKeys.ofWantedActions())).hasSize(2);
 
     frontEnd.cluster().force(new DeleteAccount("ann", frontEnd.nowMillis()));
 
@@ -212,12 +212,12 @@ class CustomersAreToldTest {
   void two_members_that_read_the_same_order_want_its_messages_once() {
     listeners.giveEmail("ann");
     shop.place(ann);
-    Listing entry = listeners.listed(Subjects.ofUnannounced()).get(0);
-    Cause.Step ofOther =
+    WorkListEntry entry = listeners.listed(IndexKeys.ofUnannounced()).get(0);
+    OutboxTrigger.Step ofOther =
         listeners
             .outbox()
             .states()
-            .newest(state -> new Unannounced().find(entry, null, state, frontEnd.nowMillis()))
+            .newest(state -> new UnannouncedOrders().find(entry, null, state, frontEnd.nowMillis()))
             .orElseThrow();
     assertThat(ofOther.after())
         .as("it waits until two disks hold the order")
@@ -236,15 +236,15 @@ class CustomersAreToldTest {
     done(owner.post("/v1/orders/" + id + "/reject", "{'reason':'Closed'}"));
     FakeOutbox outbox = listeners.outbox();
     assertThat(outbox.carryOut(outbox.look())).as("the mail and the push").hasSize(2);
-    SaveCursor save =
-        (SaveCursor)
+    SaveSendCursor save =
+        (SaveSendCursor)
             Json.read(
                     ((OutboxEffect.Propose) outbox.look().get(0)).update().operation().bytes(),
                     Batch.class)
                 .steps()
                 .get(0);
-    SaveCursor older =
-        new SaveCursor(
+    SaveSendCursor older =
+        new SaveSendCursor(
             save.announce(),
             save.announcedBefore(),
             save.erasedBefore() - 1,
@@ -254,24 +254,24 @@ class CustomersAreToldTest {
 
     assertThatThrownBy(() -> frontEnd.cluster().force(older)).hasMessageContaining("Overtaken");
     frontEnd.cluster().force(save);
-    assertThat(listeners.listed(Subjects.ofUnannounced())).isEmpty();
+    assertThat(listeners.listed(IndexKeys.ofUnannounced())).isEmpty();
   }
 
   @Test
   void a_message_waits_for_the_row_that_it_follows_from() {
     String id = placeWithContacts();
     long now = frontEnd.nowMillis();
-    Announce announce =
-        new Announce(
+    QueueWebhookEvents announce =
+        new QueueWebhookEvents(
             id, shop.id(), List.of(WebhookEvent.of(EventType.REJECTED, "elsewhere", now)), now);
     frontEnd
         .cluster()
         .force(
-            new Tell(
+            new QueueNotifications(
                 announce,
                 1,
                 OrderStatus.REJECTED,
-                List.of(new Telling("ann", null, id, Occasion.REJECTED, now))));
+                List.of(new Notification("ann", null, id, NotificationType.REJECTED, now))));
     assertThat(listeners.heard()).isEmpty();
 
     concurrently(id, OrderCommandKind.REJECT);

@@ -6,17 +6,17 @@ import grapevine.frontend.fake.Devices;
 import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.Telling;
-import grapevine.ordering.telling.TellingReader;
-import grapevine.ordering.telling.WhenKnown;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.notifications.NotificationReader;
+import grapevine.ordering.notifications.DeferringPerformer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +35,9 @@ final class Listeners {
             .outbox(
                 Map.of(
                     Task.Kind.MAIL,
-                    new WhenKnown(this::mail),
+                    new DeferringPerformer(this::mail),
                     Task.Kind.PUSH,
-                    new WhenKnown(this::push)));
+                    new DeferringPerformer(this::push)));
   }
 
   static String subscribe(Person who, String device, String purpose, String more) {
@@ -74,24 +74,24 @@ final class Listeners {
     return outbox;
   }
 
-  List<Listing> listed(long list) {
+  List<WorkListEntry> listed(long list) {
     return outbox.states().newest(state -> state.listed(ListRange.all(list), 100));
   }
 
-  private Attempt mail(Action action, CommittedStates states, long nowMillis) {
-    Telling telling = Telling.in(action.task());
+  private Attempt mail(Action action, CommittedStateSource states, long nowMillis) {
+    Notification telling = Notification.in(action.task());
     states
-        .newest(state -> TellingReader.of(state).mail(telling))
+        .newest(state -> NotificationReader.of(state).mail(telling))
         .ifPresent(
             mail ->
                 heard.add(mail.to().email().replace("example.com", "") + " " + telling.occasion()));
     return Attempt.done(null);
   }
 
-  private Attempt push(Action action, CommittedStates states, long nowMillis) {
-    Telling telling = Telling.in(action.task());
+  private Attempt push(Action action, CommittedStateSource states, long nowMillis) {
+    Notification telling = Notification.in(action.task());
     states
-        .newest(state -> TellingReader.of(state).push(telling))
+        .newest(state -> NotificationReader.of(state).push(telling))
         .map(push -> push.to().push().endpoint().replace("https://push.example.com/", ""))
         .ifPresent(device -> heard.add(device + " " + telling.occasion()));
     return Attempt.done(null);

@@ -10,13 +10,13 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.ApproveCourier;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.deliveries.ReleaseDelivery;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class StaffAreToldTest {
     open();
     shop.place(Person.guest(frontEnd));
     subscribe(shop.owner(), "till", "KITCHEN", kitchen());
-    subscribe(shop.hire("kim", Job.COOK), "kim", "KITCHEN", kitchen());
+    subscribe(shop.hire("kim", StaffRole.COOK), "kim", "KITCHEN", kitchen());
 
     String id = shop.place(Person.guest(frontEnd));
 
@@ -65,7 +65,7 @@ class StaffAreToldTest {
     open();
     subscribe(shop.owner(), "till", "KITCHEN", kitchen());
     subscribe(shop.courier("cat"), "cat", "COURIER", HERE);
-    long wanted = Quarter.of(frontEnd.nowMillis() + Duration.ofHours(5).toMillis());
+    long wanted = QuarterHour.of(frontEnd.nowMillis() + Duration.ofHours(5).toMillis());
     String order = shop.order(",'wantedAt':'" + Rfc3339.ofMillis(wanted) + "'");
     String id = done(Person.guest(frontEnd).post("/v1/orders", order)).path("id").asText();
     assertThat(listeners.heard()).isEmpty();
@@ -83,9 +83,9 @@ class StaffAreToldTest {
   void rights_count_when_a_message_is_sent() {
     open();
     Person gone = Person.guest(frontEnd).signUp("Gus", Role.CUSTOMER);
-    done(gone.post("/v1/links/use", "{'secret':'" + shop.invite(Job.COOK) + "'}"));
+    done(gone.post("/v1/links/use", "{'secret':'" + shop.invite(StaffRole.COOK) + "'}"));
     subscribe(gone, "logged-out", "KITCHEN", kitchen());
-    subscribe(shop.hire("rex", Job.COOK), "dismissed", "KITCHEN", kitchen());
+    subscribe(shop.hire("rex", StaffRole.COOK), "dismissed", "KITCHEN", kitchen());
     subscribe(shop.owner(), "till", "KITCHEN", kitchen());
     subscribe(shop.courier("wyn"), "blocked", "COURIER", HERE);
     shop.accepted();
@@ -93,7 +93,7 @@ class StaffAreToldTest {
     wantOnly(4);
 
     assertThat(gone.delete("/v1/sessions").status()).isLessThan(300);
-    frontEnd.cluster().force(new SetJob(shop.id(), "rex", null));
+    frontEnd.cluster().force(new SetStaffRole(shop.id(), "rex", null));
     frontEnd.cluster().force(new ApproveCourier("wyn", false));
 
     assertThat(listeners.heard()).containsExactly("till NEW_ORDER");
@@ -134,7 +134,7 @@ class StaffAreToldTest {
   @Test
   void own_drivers_hear_first_and_others_when_they_may_claim() {
     open();
-    subscribe(shop.hire("dev", Job.DRIVER), "own", "COURIER", ",'districts':'LS6'");
+    subscribe(shop.hire("dev", StaffRole.DRIVER), "own", "COURIER", ",'districts':'LS6'");
     subscribe(shop.courier("cat"), "other", "COURIER", HERE);
     done(shop.owner().put(shop.path() + "/drivers", "{'drivers':'OWN'}"));
     shop.accepted();
@@ -172,6 +172,6 @@ class StaffAreToldTest {
   /** A member that cannot send decides what is to be sent. */
   private void wantOnly(int messages) {
     frontEnd.cluster().outbox(Map.of()).run();
-    assertThat(listeners.listed(Subjects.ofWantedActions())).hasSize(messages);
+    assertThat(listeners.listed(IndexKeys.ofWantedActions())).hasSize(messages);
   }
 }

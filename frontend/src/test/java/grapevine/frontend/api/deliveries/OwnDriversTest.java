@@ -9,9 +9,9 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.frontend.fake.Takeaway;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.orders.Actor;
-import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.AssignDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ class OwnDriversTest {
   @BeforeEach
   void open() {
     takeaway = new Takeaway(frontEnd);
-    driver = takeaway.hire("dev", Job.DRIVER);
+    driver = takeaway.hire("dev", StaffRole.DRIVER);
     courier = takeaway.courier("cat");
     ofRestaurant = ALL + "?restaurantId=" + takeaway.id();
   }
@@ -154,7 +154,7 @@ class OwnDriversTest {
             () ->
                 frontEnd
                     .cluster()
-                    .make(new HandOver(id, "dev", Actor.RESTAURANT, frontEnd.nowMillis())));
+                    .make(new AssignDriver(id, "dev", Actor.RESTAURANT, frontEnd.nowMillis())));
 
     courier.work(id, "claim");
 

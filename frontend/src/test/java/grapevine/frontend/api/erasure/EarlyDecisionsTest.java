@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Json;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.state.Fact;
@@ -53,7 +53,7 @@ class EarlyDecisionsTest {
             row ->
                 Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), ForcedFacts.DecisionFact.class)
                         .requestHash()
-                    != Erased.REQUEST_HASH)
+                    != ErasedValues.REQUEST_HASH)
         .map(OperationRow::callId)
         .toList();
   }

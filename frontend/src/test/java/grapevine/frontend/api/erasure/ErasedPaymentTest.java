@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Erased;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.payments.CompareNow;
+import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,16 +37,16 @@ class ErasedPaymentTest {
     ErasureApiTest.finish(frontEnd);
 
     assertThat(payments.run()).as("calls that the erasure has caused").isZero();
-    assertThat(payments.book(id).refunds()).map(Refund::reason).containsExactly(Erased.TEXT);
+    assertThat(payments.book(id).refunds()).map(Refund::reason).containsExactly(ErasedValues.TEXT);
     done(boss.post(refunds, "{'pence':200,'reason':'Late'}"));
     payments.run();
     assertThat(payments.statement(id).refunds())
-        .map(Statement.Refunded::pence)
+        .map(ProviderStatus.Refunded::pence)
         .containsExactlyInAnyOrder(100L, 200L);
 
     String account = payments.book(id).checkout().account();
     frontEnd.skipMillis(Duration.ofHours(1).toMillis());
-    frontEnd.cluster().force(new CompareNow(account, frontEnd.nowMillis()));
+    frontEnd.cluster().force(new StartReconciliation(account, frontEnd.nowMillis()));
     assertThat(payments.run()).isPositive();
     assertThat(done(boss.get("/v1/office/money-cases")).path("items")).isEmpty();
   }

@@ -10,7 +10,7 @@ import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.mail.MailKeys;
@@ -20,7 +20,7 @@ import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.telling.Telling;
+import grapevine.ordering.notifications.Notification;
 import grapevine.protocol.CallId;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -75,8 +75,8 @@ final class MarkedPeople {
                 MarkedPeople::dropDevice));
   }
 
-  private static Attempt dropDevice(Action push, CommittedStates states, long nowMillis) {
-    Telling telling = Telling.in(push.task());
+  private static Attempt dropDevice(Action push, CommittedStateSource states, long nowMillis) {
+    Notification telling = Notification.in(push.task());
     return Attempt.givenUp("Answered 410.")
         .finding(new DropSubscription(telling.person(), telling.subscriptionId(), 0));
   }

@@ -9,13 +9,13 @@ import grapevine.common.Json;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class PersonalDataApiTest {
     copy(first, 4_999);
     Author cook = new Author("kim", "kim", "Kim");
     for (int i = 0; i < 250; i++) {
-      String thread = Threads.ofOrder(first);
+      String thread = ThreadNames.ofOrder(first);
       frontEnd
           .cluster()
           .make(
@@ -61,7 +61,7 @@ class PersonalDataApiTest {
   }
 
   private void copy(String orderId, int times) {
-    CallId callId = CanonicalHash.callIdOf(orderId).orElseThrow();
+    CallId callId = DerivedIds.callIdOf(orderId).orElseThrow();
     OperationRow row =
         frontEnd.cluster().rows().stream()
             .filter(each -> each.callId().equals(callId))
@@ -69,8 +69,8 @@ class PersonalDataApiTest {
             .orElseThrow();
     String json = new String(row.body().bytes(), StandardCharsets.UTF_8);
     for (int i = 0; i < times; i++) {
-      Hash128 copy = CanonicalHash.callId("ann", "copy " + i);
-      String placed = json.replace(orderId, CanonicalHash.orderId(copy));
+      Hash128 copy = DerivedIds.callId("ann", "copy " + i);
+      String placed = json.replace(orderId, DerivedIds.orderId(copy));
       frontEnd.cluster().make(copy.toCallId(), Json.read(placed, Operation.class));
     }
   }

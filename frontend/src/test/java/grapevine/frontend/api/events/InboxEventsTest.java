@@ -12,11 +12,11 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SessionSigner;
-import grapevine.ordering.messages.Threads;
+import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.CallId;
@@ -73,7 +73,7 @@ class InboxEventsTest {
     assertThat(first.data().path("items")).isEmpty();
 
     String id = place();
-    JsonNode came = told(stream, Subjects.ofRestaurant(FakeCluster.RESTAURANT));
+    JsonNode came = told(stream, IndexKeys.ofRestaurant(FakeCluster.RESTAURANT));
     assertThat(came.at("/items/0/id").asText()).isEqualTo(id);
 
     frontEnd.cluster().move(id, OrderStatus.ACCEPTED);
@@ -94,7 +94,7 @@ class InboxEventsTest {
 
     String id = place();
     frontEnd.cluster().move(id, OrderStatus.ACCEPTED);
-    assertThat(told(stream, Subjects.ofDeliveries()).at("/items/0/id").asText()).isEqualTo(id);
+    assertThat(told(stream, IndexKeys.ofDeliveries()).at("/items/0/id").asText()).isEqualTo(id);
 
     claim(id, session("rival", Role.COURIER));
     assertThat(told(stream, ofClaim(id)).path("items")).isEmpty();
@@ -106,14 +106,14 @@ class InboxEventsTest {
     assertThat(next(stream).data().path("items")).isEmpty();
     String id = place();
     claim(id, courier);
-    JsonNode claimed = told(stream, Subjects.ofCourier("courier"));
+    JsonNode claimed = told(stream, IndexKeys.ofCourier("courier"));
     assertThat(claimed.at("/items/0/id").asText()).isEqualTo(id);
   }
 
   @Test
   void new_and_read_messages_are_shown() throws IOException {
     String account = "{\"name\":\"Ann\",\"password\":\"correct horse\"}";
-    String inbox = Threads.inboxOf(done(post("/v1/accounts", account)).text("id"));
+    String inbox = ThreadNames.inboxOf(done(post("/v1/accounts", account)).text("id"));
     HttpAnswer loggedIn = done(frontEnd.post("/v1/sessions", account));
     String[] ann = {"Authorization", "Bearer " + loggedIn.text("session")};
     Response stream = open(MESSAGES, ann);
@@ -123,12 +123,12 @@ class InboxEventsTest {
 
     String message =
         done(post("/v1/messages", "{\"to\":\"ann\",\"text\":\"Lunch?\"}", owner)).text("id");
-    JsonNode came = told(stream, Subjects.ofInbox(inbox));
+    JsonNode came = told(stream, IndexKeys.ofInbox(inbox));
     assertThat(came.at("/items/0/text").asText()).isEqualTo("Lunch?");
     assertThat(came.at("/items/0/read").asBoolean(true)).isFalse();
 
     done(post("/v1/messages/read", "{\"ids\":[\"" + message + "\"]}", ann));
-    JsonNode read = told(stream, Subjects.ofReads(inbox));
+    JsonNode read = told(stream, IndexKeys.ofReads(inbox));
     assertThat(read.at("/items/0/read").asBoolean()).isTrue();
     assertThat(next(open(MESSAGES + "?unread=true", ann)).data().path("items")).isEmpty();
   }
@@ -144,11 +144,11 @@ class InboxEventsTest {
 
     String toCustomers = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/broadcasts";
     done(post(toCustomers, "{\"text\":\"Mangos are in\"}", owner));
-    long customers = Subjects.ofInbox(Threads.toCustomersOf(FakeCluster.RESTAURANT));
+    long customers = IndexKeys.ofInbox(ThreadNames.toCustomersOf(FakeCluster.RESTAURANT));
     assertThat(told(ofCustomer, customers).at("/items/0/text").asText()).isEqualTo("Mangos are in");
 
     done(post("/v1/broadcasts", "{\"text\":\"Ice\"}", session("op", Role.OPERATOR)));
-    long couriers = Subjects.ofInbox(Threads.TO_COURIERS);
+    long couriers = IndexKeys.ofInbox(ThreadNames.TO_COURIERS);
     assertThat(told(ofCourier, couriers).at("/items/0/text").asText()).isEqualTo("Ice");
   }
 
@@ -190,12 +190,12 @@ class InboxEventsTest {
   }
 
   private static long ofOrder(String orderId) {
-    Hash128 callId = CanonicalHash.parseOrderId(orderId).orElseThrow();
-    return Subjects.ofOrder(new CallId(callId.high(), callId.low()));
+    Hash128 callId = DerivedIds.parseOrderId(orderId).orElseThrow();
+    return IndexKeys.ofOrder(new CallId(callId.high(), callId.low()));
   }
 
   private static long ofClaim(String orderId) {
-    return Subjects.ofFact(OrderFacts.claimKey(orderId)).high();
+    return IndexKeys.ofFact(OrderFacts.claimKey(orderId)).high();
   }
 
   private String place() {

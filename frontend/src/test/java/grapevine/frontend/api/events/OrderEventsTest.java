@@ -9,8 +9,8 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.CallId;
@@ -129,10 +129,10 @@ class OrderEventsTest {
   }
 
   private void reportChange() {
-    Hash128 callId = CanonicalHash.parseOrderId(id).orElseThrow();
+    Hash128 callId = DerivedIds.parseOrderId(id).orElseThrow();
     frontEnd
         .cluster()
-        .reportChanges(List.of(Subjects.ofOrder(new CallId(callId.high(), callId.low()))));
+        .reportChanges(List.of(IndexKeys.ofOrder(new CallId(callId.high(), callId.low()))));
   }
 
   private Response open(String... headers) throws IOException {

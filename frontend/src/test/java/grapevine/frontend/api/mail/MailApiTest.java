@@ -13,21 +13,21 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.mail.Addressee;
-import grapevine.ordering.mail.AdmitMail;
-import grapevine.ordering.mail.ConfirmAddress;
+import grapevine.ordering.mail.HashedRecipient;
+import grapevine.ordering.mail.CheckMailRateLimit;
+import grapevine.ordering.mail.ConfirmEmailAddress;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
-import grapevine.ordering.mail.MailSender.Ending;
+import grapevine.ordering.mail.MailSender.Status;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.telling.WhenKnown;
+import grapevine.ordering.notifications.DeferringPerformer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ class MailApiTest {
     outbox =
         frontEnd
             .cluster()
-            .outbox(Map.of(Task.Kind.MAIL, new WhenKnown(new MailPerformer(sender, KEYS, false))));
+            .outbox(Map.of(Task.Kind.MAIL, new DeferringPerformer(new MailPerformer(sender, KEYS, false))));
     done(settings("{'publicUrl':'https://shop.example','mailFrom':' Orders@Shop.example'}"));
   }
 
@@ -190,8 +190,8 @@ class MailApiTest {
     Person ann = guest(ANN);
     done(confirm(link(ann, ANN), null));
     for (int i = 1; i < 200; i++) {
-      Addressee to = new Addressee("g" + i, KEYS.hashes(i + "@example.org"), "n" + i);
-      frontEnd.cluster().force(new AdmitMail("t", "o" + i, "PLACED", to, frontEnd.nowMillis()));
+      HashedRecipient to = new HashedRecipient("g" + i, KEYS.hashes(i + "@example.org"), "n" + i);
+      frontEnd.cluster().force(new CheckMailRateLimit("t", "o" + i, "PLACED", to, frontEnd.nowMillis()));
     }
 
     assertThat(done(ask(Person.guest(frontEnd), "bob@example.org")).at("/keptBack/cause").asText())
@@ -421,7 +421,7 @@ class MailApiTest {
 
   @Test
   void a_mail_is_tried_again_under_its_id_until_its_news_is_stale() {
-    answer = new Outcome(Ending.NOT_NOW, "451 later");
+    answer = new Outcome(Status.NOT_NOW, "451 later");
     String order = takeaway.place(guest(ANN));
     String id = next().id();
     frontEnd.advance(Duration.ofSeconds(6));
@@ -438,7 +438,7 @@ class MailApiTest {
 
   @Test
   void a_refused_address_is_not_tried_again_and_its_person_is_told() {
-    answer = new Outcome(Ending.NO_MAILBOX, "550 unknown");
+    answer = new Outcome(Status.NO_MAILBOX, "550 unknown");
     Person ann = guest(ANN);
     takeaway.place(ann);
     next();
@@ -450,7 +450,7 @@ class MailApiTest {
 
   @Test
   void the_operator_sees_at_once_why_a_test_has_failed_and_sees_no_address() {
-    answer = new Outcome(Ending.NOT_NOW, "Connection refused");
+    answer = new Outcome(Status.NOT_NOW, "Connection refused");
     done(takeaway.operator().post("/v1/mails/test", body(ANN)));
 
     assertThat(next().to()).isEqualTo(ANN);
@@ -508,7 +508,7 @@ class MailApiTest {
   private String placedByAnn() {
     Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
     done(ann.put(EMAIL, body(ANN)));
-    frontEnd.cluster().force(new ConfirmAddress("ann", KEYS.hashes(ANN), frontEnd.nowMillis()));
+    frontEnd.cluster().force(new ConfirmEmailAddress("ann", KEYS.hashes(ANN), frontEnd.nowMillis()));
     String order = takeaway.place(ann);
     next();
     return order;

@@ -9,19 +9,19 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.Comparison;
-import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.ordering.payments.ProviderInMemory;
-import grapevine.ordering.payments.ProviderInMemory.Mishap;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
+import grapevine.ordering.payments.InMemoryPaymentProvider.Fault;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.ProviderStatus;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -50,7 +50,7 @@ class MoneyApiTest {
 
   private final List<String> calls = new ArrayList<>();
   private OnlinePayments payments;
-  private ProviderInMemory provider;
+  private InMemoryPaymentProvider provider;
   private Person ann;
   private Person boss;
 
@@ -70,7 +70,7 @@ class MoneyApiTest {
 
   @Test
   void equal_books_are_compared_each_day_in_pages_and_nothing_is_asked() {
-    for (int i = 0; i <= Extract.LINES_MAX; i++) {
+    for (int i = 0; i <= ProviderListPage.LINES_MAX; i++) {
       taken();
     }
     calls.clear();
@@ -78,7 +78,7 @@ class MoneyApiTest {
     pass(Duration.ofDays(1));
     finishRun();
 
-    assertThat(last().path("payments").asInt()).isEqualTo(Extract.LINES_MAX + 1);
+    assertThat(last().path("payments").asInt()).isEqualTo(ProviderListPage.LINES_MAX + 1);
     assertThat(last().path("differences")).isEmpty();
     assertThat(calls).containsExactly("list", "list", "list", "list");
     String first = last().path("startedAt").asText();
@@ -136,16 +136,16 @@ class MoneyApiTest {
   @Test
   void a_report_is_bounded_but_every_unknown_payment_becomes_a_case() throws Exception {
     taken();
-    int count = Comparison.DIFFERENCES_MAX + 3;
+    int count = Reconciliation.DIFFERENCES_MAX + 3;
     for (int i = 0; i < count; i++) {
       Checkout lost =
-          new Checkout(CanonicalHash.orderId(new Hash128(7, i)), ACCOUNT, 500, "Vine", "/", 0, 0);
+          new Checkout(DerivedIds.orderId(new Hash128(7, i)), ACCOUNT, 500, "Vine", "/", 0, 0);
       provider.pay(provider.open(lost, "lost/" + i).checkoutId());
     }
 
     compare();
 
-    assertThat(last().path("differences")).hasSize(Comparison.DIFFERENCES_MAX);
+    assertThat(last().path("differences")).hasSize(Reconciliation.DIFFERENCES_MAX);
     assertThat(last().path("more").asInt()).isEqualTo(3);
     List<String> kinds = new ArrayList<>();
     for (String query = ""; query != null; ) {
@@ -166,8 +166,8 @@ class MoneyApiTest {
     troubles.put(
         "list",
         asked ->
-            new Extract(
-                provider.list(ACCOUNT, (Extract.Of) asked[1], 0, null).lines().stream()
+            new ProviderListPage(
+                provider.list(ACCOUNT, (ProviderListPage.Kind) asked[1], 0, null).lines().stream()
                     .filter(line -> !line.orderId().equals(gone))
                     .toList(),
                 null));
@@ -207,7 +207,7 @@ class MoneyApiTest {
   @Test
   void an_error_stored_for_a_refund_is_shown_and_the_refund_is_made_once_after_it() {
     String id = taken();
-    provider.nextWrite(Mishap.ERROR_BEFORE);
+    provider.nextWrite(Fault.ERROR_BEFORE);
     refund(id, 300);
     tryAgain(3);
     assertThat(kinds(boss, ALL)).containsExactly("FAILING");
@@ -285,7 +285,7 @@ class MoneyApiTest {
 
     pass(Duration.ofMinutes(1));
 
-    assertThat(payments.statement(id).stage()).isEqualTo(Statement.Stage.RELEASED);
+    assertThat(payments.statement(id).stage()).isEqualTo(ProviderStatus.Stage.RELEASED);
   }
 
   @Test

@@ -9,9 +9,9 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -161,11 +161,11 @@ class OfficeApiTest {
     signUp("Cy Rider", "COURIER", frontEnd.bearer("ann", Role.CUSTOMER));
     String id = all("accounts?approval=WAITING", "id").get(0);
 
-    frontEnd.cluster().force(new SetJob(shop.id(), id, Job.DRIVER));
+    frontEnd.cluster().force(new SetStaffRole(shop.id(), id, StaffRole.DRIVER));
     assertThat(all("accounts?approval=WAITING", "id")).isEmpty();
     assertThat(all("accounts?q=rider", "approval")).containsExactly("WAITING");
 
-    frontEnd.cluster().force(new SetJob(shop.id(), id, null));
+    frontEnd.cluster().force(new SetStaffRole(shop.id(), id, null));
     assertThat(all("accounts?approval=WAITING", "id")).containsExactly(id);
   }
 

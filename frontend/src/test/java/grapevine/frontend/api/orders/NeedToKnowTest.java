@@ -9,7 +9,7 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.frontend.fake.Takeaway;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import java.io.IOException;
 import java.util.List;
 import okhttp3.Response;
@@ -48,7 +48,7 @@ class NeedToKnowTest {
   @Test
   void the_kitchen_does_not_get_the_note_for_the_door() throws IOException {
     String id = takeaway.place(Person.guest(frontEnd));
-    Person cook = takeaway.hire("kim", Job.COOK);
+    Person cook = takeaway.hire("kim", StaffRole.COOK);
     assertThat(
             List.of(
                 cook.get("/v1/orders/" + id).json(),
@@ -83,7 +83,7 @@ class NeedToKnowTest {
   void an_offer_has_nothing_that_the_customer_has_written() throws IOException {
     String id = takeaway.accepted();
     Person cat = takeaway.courier("cat");
-    Person dev = takeaway.hire("dev", Job.DRIVER);
+    Person dev = takeaway.hire("dev", StaffRole.DRIVER);
     assertThat(
             List.of(
                 cat.get("/v1/deliveries").json(),

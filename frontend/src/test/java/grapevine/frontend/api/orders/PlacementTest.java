@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.http.RequestRefused;
-import grapevine.ordering.Service;
-import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
@@ -23,13 +23,13 @@ class PlacementTest {
     Placement later = placement("2027-01-16T18:00:00Z");
     assertThatThrownBy(() -> later.toOperation(prepared(quote(null))))
         .isInstanceOf(RequestRefused.class);
-    Arrival arrival = new Arrival("", "", 20, 0, null);
+    ArrivalEstimate arrival = new ArrivalEstimate("", "", 20, 0, null);
     assertThat(later.toOperation(prepared(quote(arrival))).timing().wantedAtMillis())
         .isEqualTo(1_800_122_400_000L);
     assertThat(placement(null).toOperation(prepared(quote(null))).timing()).isNull();
   }
 
-  private static Quote quote(Arrival arrival) {
+  private static Quote quote(ArrivalEstimate arrival) {
     return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival, null);
   }
 
@@ -37,7 +37,7 @@ class PlacementTest {
     OrderRequest request =
         new OrderRequest(
             "r",
-            Service.COLLECTION,
+            FulfilmentType.COLLECTION,
             null,
             List.of(new BasketLine("chana", 1, List.of())),
             null,
@@ -60,8 +60,8 @@ class PlacementTest {
         null);
   }
 
-  private static OrderQuery.Prepared prepared(Quote quote) {
-    return new OrderQuery.Prepared(
+  private static OrderQuery.PreparedOrder prepared(Quote quote) {
+    return new OrderQuery.PreparedOrder(
         null, null, quote, "R", false, null, null, null, null, null, null, null, null, null);
   }
 }

@@ -9,9 +9,9 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.SetStaffRole;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ class TelephoneOrderTest {
     shop = new Shop(frontEnd);
     pie = shop.addDish("Pies", "Leek pie", 600);
     cook = frontEnd.bearer("kim", Role.CUSTOMER);
-    frontEnd.cluster().force(new SetJob(shop.id(), "kim", Job.COOK));
+    frontEnd.cluster().force(new SetStaffRole(shop.id(), "kim", StaffRole.COOK));
   }
 
   private ObjectNode call(String service) {

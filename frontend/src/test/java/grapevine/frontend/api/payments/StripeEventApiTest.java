@@ -7,7 +7,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.payments.Payment;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,7 +79,7 @@ class StripeEventApiTest {
     frontEnd
         .cluster()
         .force(
-            new FollowOrder(
+            new SyncPaymentWithOrder(
                 book.restaurantId(),
                 book.checkout(),
                 book.decidedFor(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.shops.SetShopAddress;
+import grapevine.ordering.shops.SetShopSlug;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,7 @@ class ShopAddressesTest {
   @Test
   void a_shop_cannot_take_ever_more_addresses() {
     String id = street.open("Oak");
-    for (int i = 1; i < SetShopAddress.ADDRESSES_MAX; i++) {
+    for (int i = 1; i < SetShopSlug.ADDRESSES_MAX; i++) {
       done(street.change(id, "{'address':'oak-" + i + "'}"));
     }
 

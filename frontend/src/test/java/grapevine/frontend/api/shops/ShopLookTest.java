@@ -9,7 +9,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.shops.Photo;
 import grapevine.ordering.shops.SetDishPhoto;
-import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopBranding;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,7 @@ class ShopLookTest {
       frontEnd
           .cluster()
           .make(
-              i < 400 ? new SetLook(id, null, hash, null, 0) : new SetDishPhoto(id, "d", hash, 0));
+              i < 400 ? new SetShopBranding(id, null, hash, null, 0) : new SetDishPhoto(id, "d", hash, 0));
     }
 
     assertThat(usedPhotos()).containsExactlyElementsOf(all);

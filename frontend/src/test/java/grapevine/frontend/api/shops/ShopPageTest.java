@@ -10,7 +10,7 @@ import com.google.zxing.qrcode.decoder.Decoder;
 import grapevine.common.Json;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -121,7 +121,7 @@ class ShopPageTest {
             "Oak", List.of(), null, null, null, null, 54.7, -1.5, true, true, 1000, List.of(), 20,
             List.of());
     for (int i = 0; i < 501; i++) {
-      frontEnd.cluster().make(new KitchenEdit.SetProfile("own-" + i, profile, 0));
+      frontEnd.cluster().make(new RestaurantEdit.SetProfile("own-" + i, profile, 0));
     }
 
     assertThat(links("/sitemap.xml"))

@@ -10,7 +10,7 @@ import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.takings.BusinessDay;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -169,7 +169,7 @@ class MoneyAddsUpTest {
     }
     if (dice.nextInt(3) == 0) {
       int ahead = HOUR + dice.nextInt(dice.nextBoolean() ? 3 * HOUR : 30 * HOUR);
-      basket.put("wantedAt", Rfc3339.ofMillis(Quarter.of(frontEnd.nowMillis() + ahead)));
+      basket.put("wantedAt", Rfc3339.ofMillis(QuarterHour.of(frontEnd.nowMillis() + ahead)));
     }
     return basket;
   }

@@ -10,9 +10,9 @@ import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.OutboxEffect;
@@ -21,10 +21,10 @@ import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.telling.SaveCursor;
-import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.EventType;
-import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
 import java.time.Duration;
@@ -154,7 +154,7 @@ class SentFirstTest {
   void a_failed_delivery_becomes_an_action_with_what_its_try_has_found() {
     answer =
         Attempt.failed("Answered 500.", frontEnd.nowMillis() + 5_000)
-            .finding(new SwitchWebhook(till, Webhook.State.OFF));
+            .finding(new SetWebhookState(till, Webhook.State.OFF));
     String order = place();
     outbox.run();
     pass(SETTINGS.lingerMillis());
@@ -222,7 +222,7 @@ class SentFirstTest {
     return frontEnd.cluster().outbox(Map.of(Task.Kind.WEBHOOK, this::receive), SETTINGS);
   }
 
-  private Attempt receive(Action action, CommittedStates states, long nowMillis) {
+  private Attempt receive(Action action, CommittedStateSource states, long nowMillis) {
     sent.add(action.task());
     return answer;
   }
@@ -242,12 +242,12 @@ class SentFirstTest {
     String order = null;
     for (int number = first; number < first + 100; number++) {
       Hash128 hash = Hash128.of("order " + number);
-      order = CanonicalHash.orderId(hash);
+      order = DerivedIds.orderId(hash);
       Task task = new Task("msg_" + hash.base32(), Task.Kind.WEBHOOK, till, order, "PLACED " + now);
       deliveries.add(new Action(task, Action.State.DONE, 1, 0, now, now, null, false, null));
     }
-    Announce nothingNew = new Announce(order, takeaway.id(), List.of(), now);
-    frontEnd.cluster().force(new SaveCursor(nothingNew, 0, 0, null, deliveries, List.of()));
+    QueueWebhookEvents nothingNew = new QueueWebhookEvents(order, takeaway.id(), List.of(), now);
+    frontEnd.cluster().force(new SaveSendCursor(nothingNew, 0, 0, null, deliveries, List.of()));
   }
 
   private String register() {

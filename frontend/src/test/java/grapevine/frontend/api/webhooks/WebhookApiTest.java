@@ -13,16 +13,16 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Subjects;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.CommittedStateSource;
 import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookSecrets;
@@ -98,8 +98,8 @@ class WebhookApiTest {
             "order.refund");
     assertThat(typesOf(fleet)).containsExactly("order.accepted");
     assertThat(sent).extracting(each -> each.task.id()).doesNotHaveDuplicates();
-    List<Listing> left =
-        outbox.states().newest(state -> state.listed(ListRange.all(Subjects.ofUnannounced()), 1));
+    List<WorkListEntry> left =
+        outbox.states().newest(state -> state.listed(ListRange.all(IndexKeys.ofUnannounced()), 1));
     assertThat(left).isEmpty();
   }
 
@@ -242,7 +242,7 @@ class WebhookApiTest {
         .containsExactlyElementsOf(Stream.of(EventType.values()).map(EventType::text).toList());
   }
 
-  private Attempt receive(Action action, CommittedStates states, long nowMillis) {
+  private Attempt receive(Action action, CommittedStateSource states, long nowMillis) {
     WebhookBody body = states.newest(state -> WebhookBody.of(action, state)).orElseThrow();
     sent.add(new Sent(action.task(), Json.read(Json.bytes(body), JsonNode.class)));
     assertThat(Contract.shipped().violationsOfWebhook(sent.get(sent.size() - 1).body)).isEmpty();

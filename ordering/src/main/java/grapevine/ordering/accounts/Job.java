@@ -1,8 +1,0 @@
-package grapevine.ordering.accounts;
-
-/** What somebody does at a restaurant that belongs to another. See {@link Permission}. */
-public enum Job {
-  MANAGER,
-  COOK,
-  DRIVER
-}

@@ -1,0 +1,25 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+
+/**
+ * Forced: ends all links that reset an account's password, because its e-mail address changes. The
+ * address itself is set by a causal update, which a decision may not read (R23).
+ */
+public record RevokeResetLinks(String accountId) implements ForcedOperation {
+
+  public RevokeResetLinks {
+    Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    AccountFacts.<RuntimeException>living(state::find, accountId)
+        .map(account -> account.with(account.standingOrFirst().withNextAddress()))
+        .ifPresent(account -> state.keep(AccountFacts.accountKey(accountId), account));
+    return ForcedResult.DONE;
+  }
+}

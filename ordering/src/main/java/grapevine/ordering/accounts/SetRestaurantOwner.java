@@ -1,0 +1,56 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.AccountFacts.OwnedRestaurantsFact;
+import grapevine.ordering.accounts.AccountFacts.OwnerFact;
+import java.util.Objects;
+
+/**
+ * Forced: gives a restaurant to an account.
+ *
+ * @param accountId the new owner; null if the restaurant has no owner from now on
+ */
+public record SetRestaurantOwner(String restaurantId, String accountId) implements ForcedOperation {
+
+  public SetRestaurantOwner {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String to = accountId;
+    if (to != null && AccountFacts.living(state::find, to).isEmpty()) {
+      return new ForcedResult.AccountGone();
+    }
+    String key = AccountFacts.ownerKey(restaurantId);
+    String from = state.find(key, OwnerFact.class).map(OwnerFact::accountId).orElse(null);
+    if (Objects.equals(from, to)) {
+      return ForcedResult.DONE;
+    }
+    if (to != null) {
+      OwnedRestaurantsFact owned = owned(state, to).with(restaurantId);
+      if (owned.restaurantIds().size() > Bounds.OWNED_RESTAURANTS) {
+        return new ForcedResult.NotUnderstood();
+      }
+      state.keep(AccountFacts.ownedKey(to), owned);
+    }
+    if (from != null) {
+      state.keep(AccountFacts.ownedKey(from), owned(state, from).without(restaurantId));
+    }
+    state.keep(key, new OwnerFact(to));
+    return ForcedResult.DONE;
+  }
+
+  private static OwnedRestaurantsFact owned(ForcedState state, String accountId) {
+    return state.find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class).orElse(OwnedRestaurantsFact.NONE);
+  }
+
+  @Override
+  public String person() {
+    return accountId;
+  }
+}

@@ -1,0 +1,56 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Forced: gives an account a job at a restaurant, or another one.
+ *
+ * @param job null to remove the account from the staff
+ */
+public record SetStaffRole(String restaurantId, String accountId, StaffRole job) implements ForcedOperation {
+
+  public SetStaffRole {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Optional<AccountFacts.AccountFact> account = AccountFacts.living(state::find, accountId);
+    if (account.isEmpty()) {
+      return new ForcedResult.AccountGone();
+    }
+    AccountStatus standing = account.get().standingOrFirst().with(restaurantId, job);
+    SortedSet<String> staff = staff(state, restaurantId);
+    if (job == null) {
+      staff.remove(accountId);
+    } else {
+      staff.add(accountId);
+    }
+    if (staff.size() > Bounds.STAFF || standing.jobs().size() > Bounds.JOBS) {
+      return new ForcedResult.StaffFull();
+    }
+    state.keep(AccountFacts.accountKey(accountId), account.get().with(standing));
+    state.keep(AccountFacts.staffKey(restaurantId), new AccountFacts.StaffFact(staff));
+    return ForcedResult.DONE;
+  }
+
+  static SortedSet<String> staff(ForcedState state, String restaurantId) {
+    return new TreeSet<>(
+        state
+            .find(AccountFacts.staffKey(restaurantId), AccountFacts.StaffFact.class)
+            .orElse(AccountFacts.StaffFact.NONE)
+            .accountIds());
+  }
+
+  @Override
+  public String person() {
+    return accountId;
+  }
+}

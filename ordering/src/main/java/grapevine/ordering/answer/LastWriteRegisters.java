@@ -1,0 +1,106 @@
+package grapevine.ordering.answer;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantKeys;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Reads registers. The newest row of a register by (lamport, call id) counts. The index lists it
+ * first.
+ */
+public record LastWriteRegisters(CommittedState committed) {
+  /**
+   * How many rows are read to find a register's newest one. Some can belong to other registers with
+   * the same fingerprint.
+   */
+  private static final int NEWEST = 3;
+
+  private static final int ALL_ROWS = 1_000;
+
+  /**
+   * @param isAsked whether a row belongs to this register, and not to another with the same
+   *     fingerprint
+   */
+  public <T extends Operation> Optional<T> newest(
+      Class<T> type, long register, OperationKind kind, Predicate<T> isAsked)
+      throws CommittedState.Outdated {
+    return newestRow(type, register, kind, isAsked).map(ValueWithRow::value);
+  }
+
+  /** A restaurant's choice that every order needs. */
+  public static <T extends Operation> Optional<T> remembered(
+      Class<T> type,
+      OperationKind kind,
+      Function<T, String> restaurantOf,
+      String restaurantId,
+      FactReader facts)
+      throws CommittedState.Outdated {
+    return facts
+        .committed()
+        .cached(
+            kind.label() + "/" + restaurantId,
+            () ->
+                new LastWriteRegisters(facts.committed())
+                    .newest(
+                        type,
+                        kind.register(restaurantId),
+                        kind,
+                        set -> restaurantOf.apply(set).equals(restaurantId)));
+  }
+
+  /** A register's value and the row that has it. */
+  public record ValueWithRow<T>(T value, OperationRow row) {
+    /** Whether this was written after another register. */
+    public boolean isNewerThan(ValueWithRow<?> other) {
+      long lamport = row.indexEntry().atMillis();
+      long others = other.row.indexEntry().atMillis();
+      return lamport == others ? row.callId().compareTo(other.row.callId()) > 0 : lamport > others;
+    }
+  }
+
+  /**
+   * The newest value of each register of a restaurant, by the dish that it is about. Empty if there
+   * are more than {@link #ALL_ROWS} rows. Then the registers have to be read one by one.
+   */
+  public <T extends RestaurantEdit> Optional<Map<String, ValueWithRow<T>>> allOf(
+      Class<T> type, String restaurantId, OperationKind kind, Function<T, String> dish)
+      throws CommittedState.Outdated {
+    List<OperationRow> rows =
+        committed.newest(
+            RowIndex.AUDIENCE,
+            RestaurantKeys.editsOf(restaurantId),
+            kind,
+            ListCursor.START,
+            ALL_ROWS);
+    if (rows.size() == ALL_ROWS) {
+      return Optional.empty();
+    }
+    Map<String, ValueWithRow<T>> newest = new HashMap<>();
+    for (OperationRow row : rows) {
+      row.as(type)
+          .filter(value -> value.restaurantId().equals(restaurantId))
+          .ifPresent(value -> newest.putIfAbsent(dish.apply(value), new ValueWithRow<>(value, row)));
+    }
+    return Optional.of(newest);
+  }
+
+  public <T extends Operation> Optional<ValueWithRow<T>> newestRow(
+      Class<T> type, long register, OperationKind kind, Predicate<T> isAsked)
+      throws CommittedState.Outdated {
+    return committed.newest(RowIndex.SUBJECT, register, kind, ListCursor.START, NEWEST).stream()
+        .flatMap(row -> row.as(type).map(value -> new ValueWithRow<>(value, row)).stream())
+        .filter(written -> isAsked.test(written.value))
+        .findFirst();
+  }
+}

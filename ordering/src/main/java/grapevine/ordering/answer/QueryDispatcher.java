@@ -1,0 +1,187 @@
+package grapevine.ordering.answer;
+
+import grapevine.common.Json;
+import grapevine.common.InvalidJsonException;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Query;
+import grapevine.ordering.ReadWatched;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.GetContacts;
+import grapevine.ordering.deliveries.OfferAreaReader;
+import grapevine.ordering.deliveries.DeliveryQueryHandler;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.erasure.ErasureQuery;
+import grapevine.ordering.erasure.ErasureReader;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.mail.MailReader;
+import grapevine.ordering.messages.MessageQueryHandler;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.office.OfficeQueryHandler;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.orders.BasketQueryHandler;
+import grapevine.ordering.orders.OrderQueryHandler;
+import grapevine.ordering.orders.OrderQueryDispatcher;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderReader.Durability;
+import grapevine.ordering.orders.OpenOrderLists;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.PlaceReader;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.FavouriteReader;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantQueryHandler;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.reviews.GetReview;
+import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.reviews.ReviewReader;
+import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.shops.ShopReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.takings.GetReceipt;
+import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.ReceiptReader;
+import grapevine.ordering.takings.TakingsReader;
+import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.ListVouchers;
+import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.webhooks.WebhookQuery;
+import grapevine.ordering.webhooks.WebhookReader;
+import grapevine.protocol.Payload;
+
+/**
+ * Passes each query to the readers of its feature. They all read the same committed state.
+ *
+ * @param providers whether this replica manager uses providers of open data
+ */
+record QueryDispatcher(
+    CommittedState committed,
+    Durability safety,
+    CatalogueQueries catalogue,
+    QueryCaches memory,
+    OpenDataMode providers) {
+  /** The answer, ready to be sent. */
+  Payload answer(Payload payload) throws CommittedState.Outdated {
+    Query<?> query;
+    try {
+      query = Json.readOwn(payload.bytes(), Query.class);
+    } catch (InvalidJsonException e) {
+      return encode(new Answer.Invalid(e.code(), e.pointer(), e.getMessage()));
+    }
+    return query instanceof OrderQuery.GetOrder get
+        ? memory.orders().read(payload, committed, safety, () -> orders().order(get), this::encode)
+        : encode(answer(query));
+  }
+
+  // R26: a front end of an earlier release refuses fields that it does not know.
+  private Payload encode(Answer answer) {
+    return Payload.of(Json.bytes(answer, FeatureLevel.viewOf(committed.level())));
+  }
+
+  private OrderQueryHandler orders() {
+    FactReader facts = new FactReader(committed, catalogue.catalogue().isDemo());
+    return new OrderQueryHandler(committed, new OrderReader(committed, safety), facts);
+  }
+
+  private Answer answer(Query<?> query) throws CommittedState.Outdated {
+    try {
+      return ofFeature(query);
+    } catch (ListCursor.Refused e) {
+      return new Answer.Invalid(
+          "PARAMETER_INVALID", "cursor", "not a cursor of this list: leave it out to start again");
+    }
+  }
+
+  private Answer ofFeature(Query<?> query) throws CommittedState.Outdated {
+    OrderQueryHandler orders = orders();
+    OrderReader reader = orders.orders();
+    FactReader facts = orders.facts();
+    OpenOrderLists lists = new OpenOrderLists(committed);
+    RestaurantReader kitchens = new RestaurantReader(committed, memory, catalogue.catalogue());
+    OfferAreaReader areas = new OfferAreaReader(lists, orders, kitchens);
+    PlaceReader places = new PlaceReader(facts, catalogue, providers);
+    ShopReader shops = new ShopReader(facts, kitchens, memory.profiled());
+    ReviewReader reviews = new ReviewReader(committed, memory);
+    VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
+    TakingsReader takings = new TakingsReader(committed, reader, facts, memory.takings());
+    if (query instanceof ReadWatched read) {
+      return new WatchQueryHandler(lists, orders, areas, facts, this::answer).answer(read);
+    }
+    if (query instanceof OrderQuery<?> asked) {
+      BasketQueryHandler baskets =
+          new BasketQueryHandler(
+              committed, kitchens, facts, vouchers, reader, orders, catalogue, places);
+      return new OrderQueryDispatcher(committed, baskets, orders, lists, facts, takings::looks)
+          .answer(asked);
+    }
+    if (query instanceof AccountQuery<?> asked) {
+      return new AccountReader(committed, facts).answer(asked);
+    }
+    if (query instanceof RestaurantQuery<?> asked) {
+      FavouriteReader favourites = new FavouriteReader(committed);
+      return shops.addTo(
+          new RestaurantQueryHandler(kitchens, reviews, favourites, facts, catalogue, places)
+              .answer(asked));
+    }
+    if (query instanceof ShopQuery<?> asked) {
+      return shops.answer(asked);
+    }
+    if (query instanceof DeliveryQuery<?> asked) {
+      return new DeliveryQueryHandler(lists, orders, areas, facts).answer(asked);
+    }
+    if (query instanceof MessageQuery<?> asked) {
+      return new MessageQueryHandler(committed, reader, orders, reviews).answer(asked);
+    }
+    if (query instanceof OfficeQuery<?> asked) {
+      return new OfficeQueryHandler(
+              committed, facts, orders, kitchens, memory.profiled(), catalogue.catalogue())
+          .answer(asked);
+    }
+    if (query instanceof ErasureQuery<?> asked) {
+      return new ErasureReader(orders, kitchens, providers).answer(asked);
+    }
+    if (query instanceof PlaceQuery<?> asked) {
+      return places.answer(asked);
+    }
+    if (query instanceof ListReviews asked) {
+      return reviews.answer(asked);
+    }
+    if (query instanceof GetReview asked) {
+      return reviews.answer(asked);
+    }
+    if (query instanceof ListVouchers asked) {
+      return vouchers.answer(asked);
+    }
+    if (query instanceof GetVoucher asked) {
+      return vouchers.answer(asked);
+    }
+    if (query instanceof WebhookQuery<?> asked) {
+      return new WebhookReader(committed).answer(asked);
+    }
+    if (query instanceof GetContacts asked) {
+      return new ContactReader(facts).answer(asked);
+    }
+    if (query instanceof Settings.GetSettings) {
+      return new Settings.FoundSettings(facts.settings());
+    }
+    if (query instanceof GetReceipt asked) {
+      return new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()).answer(asked);
+    }
+    if (query instanceof MailQuery<?> asked) {
+      return new MailReader(
+              facts, new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()))
+          .answer(asked);
+    }
+    GetTakings get = (GetTakings) query;
+    return facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())
+        ? takings.answer(get)
+        : Permission.MANAGE.refusal();
+  }
+}

@@ -1,0 +1,68 @@
+package grapevine.ordering.answer;
+
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderReader.Durability;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.takings.TakingsReader;
+import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import java.util.Optional;
+
+/**
+ * Answers queries as one replica manager. Safe for any number of threads.
+ *
+ * @param me the replica manager that answers
+ * @param providers how it uses providers of open data
+ */
+public record QueryEngine(
+    MemberId me, CatalogueQueries catalogue, QueryCaches restaurants, OpenDataMode providers) {
+  public QueryResult answer(Payload query, CommittedState state) throws CommittedState.Outdated {
+    Optional<QueryResult> known = recall(query, state);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    Durability safety = safety(state.timestamps());
+    QueryDispatcher answers = new QueryDispatcher(state, safety, catalogue, restaurants, providers);
+    return result(answers.answer(query), state.timestamps(), safety);
+  }
+
+  /** The same result as {@link #answer} if it is remembered, and empty otherwise. Reads no row. */
+  public Optional<QueryResult> recall(Payload query, CommittedState state) {
+    Durability safety = safety(state.timestamps());
+    return restaurants
+        .orders()
+        .find(query, state, safety)
+        .map(known -> result(known, state.timestamps(), safety));
+  }
+
+  // R6a: the shown data is on two disks if another member has all updates of mine in it.
+  private Durability safety(Timestamps timestamps) {
+    boolean isOnTwoDisks = timestamps.value().get(me) <= timestamps.confirmed();
+    return new Durability(timestamps.settled(), isOnTwoDisks ? 2 : 1);
+  }
+
+  private static QueryResult result(Payload answer, Timestamps timestamps, Durability safety) {
+    return new QueryResult(answer, timestamps.value(), timestamps.lamport(), safety.durability());
+  }
+
+  /** Whether {@link #readAhead} has anything to do. */
+  public boolean isAnyUnread() {
+    return restaurants.isAnyUnread() || restaurants.takings().ahead().isAny();
+  }
+
+  /**
+   * A list of restaurants has to read all that are new or have changed, and the sums of a year have
+   * to read all its orders. This reads a restaurant or a day ahead, for whoever has nothing else to
+   * do. Returns false if there is none.
+   */
+  public boolean readAhead(CommittedState state) throws CommittedState.Outdated {
+    OrderReader orders = OrderReader.once(state);
+    FactReader facts = new FactReader(state, catalogue.catalogue().isDemo());
+    return new RestaurantReader(state, restaurants, catalogue.catalogue()).readAhead()
+        || new TakingsReader(state, orders, facts, restaurants.takings()).readAhead();
+  }
+}

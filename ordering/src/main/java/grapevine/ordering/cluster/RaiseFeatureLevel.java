@@ -1,0 +1,60 @@
+package grapevine.ordering.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.cluster.ClusterFacts.LevelFact;
+import grapevine.protocol.Update;
+
+/**
+ * Forced: all processes know this feature level, and the cluster uses it from now on (R26).
+ *
+ * @param isNew true if the cluster has no data yet; else null, and not written
+ * @param retentionMonths with which a new cluster begins; null, and then not written, for none
+ */
+public record RaiseFeatureLevel(
+    int to,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean isNew,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths)
+    implements ClusterOperation {
+
+  public RaiseFeatureLevel {
+    if (to <= FeatureLevel.FIRST) {
+      throw new IllegalArgumentException("to must be above " + FeatureLevel.FIRST);
+    }
+  }
+
+  public RaiseFeatureLevel(int to) {
+    this(to, null, null);
+  }
+
+  /** For a cluster without data. Its settings have other defaults than those of an upgraded one. */
+  public static RaiseFeatureLevel ofNewCluster(int to, boolean isDemo) {
+    return to < FeatureLevel.SIXTH
+        ? new RaiseFeatureLevel(to)
+        : new RaiseFeatureLevel(to, true, isDemo ? null : Settings.RETENTION_MONTHS_FIRST);
+  }
+
+  public Update toUpdate() {
+    return toUpdate("grapevine/feature-level/1");
+  }
+
+  @Override
+  public int level() {
+    return to;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    if (to > state.level()) {
+      state.keep(ClusterFacts.levelKey(), new LevelFact(to));
+      if (isNew != null) {
+        state.keep(
+            SettingsFact.KEY,
+            new SettingsFact(ChangeSettings.ofRetention(retentionMonths), true, false));
+      }
+    }
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,84 @@
+package grapevine.ordering.erasure;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.WorkListEntry;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The steps with which a restore does the erasures of a list again, and finishes the open ones of
+ * its backup (R30). Nobody else works on the state, so nothing is waited for. The steps depend only
+ * on the state and the list, so every machine takes the same.
+ */
+public final class ErasureReplay {
+  /** At this time every order is long overdue, so none counts as open. */
+  private static final long END_OF_TIME = Long.MAX_VALUE;
+
+  private final Deque<ErasureList.Entry> listed;
+  private final ErasureRowFinder finder = new ErasureRowFinder();
+  private int erasures;
+  private long orders;
+
+  public ErasureReplay(ErasureList list) {
+    listed = new ArrayDeque<>(list.entries());
+  }
+
+  /** How many erasures the steps so far have completed. */
+  public int erasures() {
+    return erasures;
+  }
+
+  /** How many orders the steps so far have erased. */
+  public long orders() {
+    return orders;
+  }
+
+  /** The caller must execute each step before it asks for the next. Empty when all is done. */
+  public Optional<ForcedOperation> next(CommittedState state) throws CommittedState.Outdated {
+    List<WorkListEntry> open = state.listed(ListRange.all(Erasure.OPEN), 1);
+    if (!open.isEmpty()) {
+      return Optional.of(stepOf(state.fact(open.get(0), Erasure.class), state));
+    }
+    // A complete one is not repeated, because its guest may have ordered again since.
+    while (!listed.isEmpty()
+        && state.fact(Erasure.key(listed.peek().id()), Erasure.class).isPresent()) {
+      listed.remove();
+    }
+    if (listed.isEmpty()) {
+      return Optional.empty();
+    }
+    // R26: the cluster had this level when it wrote the list.
+    if (state.level() < FeatureLevel.SIXTH) {
+      return Optional.of(new RaiseFeatureLevel(FeatureLevel.SIXTH));
+    }
+    ErasureList.Entry entry = listed.remove();
+    return Optional.of(new RequestErasure(entry.id(), entry.scopeIn(state), entry.askedAtMillis()));
+  }
+
+  private ForcedOperation stepOf(Erasure erasure, CommittedState state)
+      throws CommittedState.Outdated {
+    long turn = ErasureProgress.in(state::fact).turn();
+    if (erasure.stage() == Erasure.Stage.ERASING) {
+      ErasureBatch remains;
+      do {
+        remains = finder.next(erasure.scope(), state, END_OF_TIME);
+        Optional<EraseRows> step = remains.toStep(erasure.id(), turn);
+        if (step.isPresent()) {
+          orders += step.get().orders();
+          return step.get();
+        }
+      } while (!remains.isNone());
+    }
+    boolean isLast = erasure.stage() == Erasure.Stage.PURGING;
+    erasures += isLast ? 1 : 0;
+    // The clocks of the machines differ, so the time stands still.
+    return new AdvanceErasure(
+        erasure.id(), turn, isLast ? Erasure.BY_RESTORE : erasure.stageAtMillis());
+  }
+}

@@ -1,0 +1,39 @@
+package grapevine.ordering.erasure;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.cluster.ClusterFacts;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import java.util.List;
+
+/**
+ * Finds decisions that were made below feature level 6. The hashes of their requests allow a guess
+ * at a name, but they have no audience. So they are found beside the facts that they wrote.
+ */
+final class LegacyDecisionFinder {
+  /** A decision's row comes last, and no operation of those levels wrote more facts of a person. */
+  private static final int ROWS_BEHIND_MAX = 4;
+
+  private LegacyDecisionFinder() {}
+
+  /** The decision that has written this fact last. Empty if it is a later one, or no fact. */
+  static List<OperationRow> of(OperationRow fact, CommittedState state)
+      throws CommittedState.Outdated {
+    boolean isEarly =
+        fact.indexEntry().kind() == OperationKind.FACT
+            && state
+                .operation(Fact.callId(ClusterFacts.levelKey()))
+                .filter(rise -> fact.dot().n() < rise.dot().n())
+                .isPresent();
+    if (!isEarly) {
+      return List.of();
+    }
+    long last = Math.min(fact.sequence() + ROWS_BEHIND_MAX, state.sequence());
+    return state.between(fact.sequence(), last, List.of(OperationKind.FACT)).stream()
+        .filter(row -> row.dot().equals(fact.dot()))
+        .filter(row -> ForcedFacts.kindOf(Fact.keyIn(row)).equals("decision"))
+        .toList();
+  }
+}

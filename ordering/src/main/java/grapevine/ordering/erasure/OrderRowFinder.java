@@ -1,0 +1,81 @@
+package grapevine.ordering.erasure;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.RowsByPerson;
+import grapevine.ordering.state.Redaction;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.vouchers.VoucherCode;
+import grapevine.ordering.vouchers.VoucherFacts;
+import grapevine.protocol.MemberId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds the rows of an order that can hold personal data, apart from its own. */
+final class OrderRowFinder {
+  private OrderRowFinder() {}
+
+  /** Retention asks this for every order, so rows are parsed only if their text calls for it. */
+  static List<OperationRow> of(OperationRow order, CommittedState state)
+      throws CommittedState.Outdated {
+    String id = DerivedIds.orderId(Hash128.of(order.callId()));
+    List<PagedRows> lists = new ArrayList<>(List.of(PersonalRowFinder.messagesOf(id, state)));
+    List<String> facts =
+        new ArrayList<>(
+            List.of(
+                ForcedFacts.decisionKey(order.callId()),
+                OrderFacts.reservationKey(id),
+                Payment.key(id)));
+    List<OperationRow> events = new ArrayList<>();
+    boolean isTold = mentions(order, "announced");
+    for (OperationRow event :
+        state.ofSubject(IndexKeys.ofOrder(order.callId()), OperationKind.ORDER_EVENT)) {
+      isTold |= mentions(event, "start-telling");
+      // Two orders can have the same first half of their call ids.
+      if (Redaction.changes(event) && mentions(event, id)) {
+        events.add(event);
+        if (event.dot().origin().equals(MemberId.FORCED)) {
+          facts.add(ForcedFacts.decisionKey(event.callId()));
+        }
+      }
+    }
+    if (isTold) {
+      lists.add(PagedRows.listed(state, RowsByPerson.by(id)));
+      lists.add(PersonalRowFinder.factsOf(id, state));
+    }
+    Optional<PlaceOrder> call =
+        !order.isErased() && mentions(order, "byTelephone")
+            ? order.as(PlaceOrder.class).filter(placed -> placed.byTelephone() != null)
+            : Optional.empty();
+    // A caller's id is made from the phone number.
+    if (call.isPresent()) {
+      String caller = call.get().customerId();
+      VoucherCode.parse(Objects.toString(call.get().voucher(), ""))
+          .ifPresent(code -> facts.add(VoucherFacts.usesKey(code, caller)));
+      lists.add(PersonalRowFinder.factsOf(caller, state));
+    }
+    List<OperationRow> rows = new ArrayList<>();
+    PersonalRowFinder.each(lists, rows::add);
+    for (String key : facts) {
+      state.operation(Fact.callId(key)).ifPresent(rows::add);
+    }
+    // The events come last, because their decisions are found through them.
+    rows.addAll(events);
+    return rows;
+  }
+
+  private static boolean mentions(OperationRow row, String text) {
+    return new String(row.body().bytes(), StandardCharsets.ISO_8859_1).contains(text);
+  }
+}

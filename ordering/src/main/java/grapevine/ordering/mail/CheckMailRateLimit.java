@@ -1,0 +1,42 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ErasedValues;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Forced: decides whether a mail about an order may go to an unconfirmed address. Only the order's
+ * first mail counts against the limits, so whoever got the confirmation also gets the refusal.
+ */
+public record CheckMailRateLimit(String taskId, String orderId, String occasion, HashedRecipient to, long atMillis)
+    implements ForcedOperation {
+
+  public CheckMailRateLimit {
+    Bounds.required("taskId", taskId, Bounds.ID_CHARS);
+    Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    Bounds.required("occasion", occasion, Bounds.ID_CHARS);
+    Bounds.present("to", to);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = MailFacts.admittedKey(orderId, to.hashes().mailbox());
+    SortedMap<String, String> tasks =
+        new TreeMap<>(
+            state.find(key, MailFacts.AllowedMails.class).orElse(MailFacts.AllowedMails.NONE).tasks());
+    Optional<UnsentReason> hindrance = tasks.isEmpty() ? to.admit(atMillis, state) : Optional.empty();
+    if (hindrance.isPresent()) {
+      state.keep(
+          key, new MailFacts.AllowedMails(tasks, taskId, hindrance.get(), ErasedValues.audienceOf(orderId)));
+    } else {
+      tasks.putIfAbsent(occasion, taskId);
+      state.keep(key, new MailFacts.AllowedMails(tasks, null, null, ErasedValues.audienceOf(orderId)));
+    }
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,45 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ErasedValues;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.RevokeResetLinks;
+
+/**
+ * Forced: the reader of an address has said that it is this person's, and so wants mail again. For
+ * an account, the front end has also checked the password, and a new address ends its reset links.
+ */
+public record ConfirmEmailAddress(String personId, MailKeys.Hashes hashes, long atMillis)
+    implements ForcedOperation {
+
+  public ConfirmEmailAddress {
+    Bounds.required("personId", personId, Bounds.ID_CHARS);
+    Bounds.present("hashes", hashes);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = MailFacts.confirmedKey(personId);
+    MailFacts.ConfirmedAddress confirmed =
+        new MailFacts.ConfirmedAddress(hashes.address(), ErasedValues.audienceOf(personId));
+    if (state.level() >= FeatureLevel.SEVENTH
+        && state.find(key, MailFacts.ConfirmedAddress.class).filter(confirmed::equals).isEmpty()) {
+      new RevokeResetLinks(personId).decide(state);
+    }
+    state.keep(key, confirmed);
+    if (AccountFacts.<RuntimeException>living(state::find, personId).isPresent()) {
+      MailFacts.addHolder(hashes.address(), personId, state);
+    }
+    new RecordUnsentMail(personId, hashes.address(), null, atMillis).decide(state);
+    return new SetMailOptOut(hashes.mailbox(), false).decide(state);
+  }
+
+  @Override
+  public String person() {
+    return personId;
+  }
+}

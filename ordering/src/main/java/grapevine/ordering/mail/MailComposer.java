@@ -1,0 +1,189 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.Money;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.takings.Receipt;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.text.TextCleaner;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Writes the mail of one task to one person. */
+record MailComposer(Action action, Settings settings, Recipient to, MailKeys keys) {
+
+  /**
+   * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
+   *     dishes and its reason. Without them, no part of it is text that somebody can choose
+   */
+  Mail ofOrder(NotificationType occasion, OrderStatusText news, boolean quotes) {
+    String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
+    String order = "Your order " + news.receipt().number();
+    List<String> parts = new ArrayList<>();
+    parts.add(order + " at " + name + " " + happened(occasion) + "." + sequel(occasion, news));
+    if (news.reason() != null) {
+      parts.add(
+          quotes
+              ? "The reason given: " + TextCleaner.plain(news.reason())
+              : "The order's page gives the reason.");
+    }
+    Optional.ofNullable(news.expected()).ifPresent(parts::add);
+    parts.add(news.money());
+    parts.add("See your order:\n" + link("order", keys.orderSecret(news.receipt().orderId())));
+    if (quotes && news.phone() != null) {
+      parts.add("Call the restaurant: " + TextCleaner.plain(news.phone()));
+    }
+    if (occasion == NotificationType.PLACED) {
+      parts.add(receipt(news.receipt(), quotes));
+    }
+    if (!to.isConfirmed(keys)) {
+      parts.add(
+          (quotes
+                  ? "Is this your address? Then please confirm it:\n"
+                  : "Confirm your address, and our mails will also name the restaurant and the dishes:\n")
+              + confirmLink());
+    }
+    return stoppable(name, order + " " + happened(occasion), parts);
+  }
+
+  Mail of(AccountMail kind, String site) {
+    return switch (kind) {
+      case CONFIRM ->
+          stoppable(
+              site,
+              "Confirm your e-mail address",
+              List.of(
+                  "Somebody has given this address at "
+                      + site
+                      + ". If that was you, please confirm it:\n"
+                      + confirmLink()));
+      case RESET ->
+          mail(
+              site,
+              "Choose a new password",
+              List.of(
+                  "Somebody has asked for a new password for your account \"%s\" at %s."
+                      .formatted(to.accountName(), site),
+                  "Choose one here. The link works once, for an hour:\n"
+                      + settings.publicUrl()
+                      + "/join#"
+                      + keys.resetSecret(action.task().id()),
+                  "If you did not ask for it, do nothing. Your password stays as it is."),
+              null);
+      case TEST ->
+          stoppable(
+              site,
+              "A test of the mail server",
+              List.of(
+                  "An operator of "
+                      + site
+                      + " has sent this to see whether mail arrives. It does."));
+    };
+  }
+
+  private static String happened(NotificationType occasion) {
+    return switch (occasion) {
+      case PLACED -> "is placed";
+      case REJECTED -> "was refused";
+      case EXPIRED -> "was not answered in time";
+      case CANCELLED -> "was cancelled";
+      case DELIVERY_FAILED -> "could not be delivered";
+      case RESUMED -> "goes ahead after all";
+      case DELAYED -> "is delayed";
+      default -> throw new IllegalArgumentException(occasion + " is not mailed");
+    };
+  }
+
+  private static String sequel(NotificationType occasion, OrderStatusText news) {
+    return switch (occasion) {
+      case PLACED ->
+          news.receipt().status().equals(OrderStatus.PLACED.publicName())
+              ? " Thank you. The restaurant has yet to accept it. We write again if it does not."
+              : " Thank you.";
+      case REJECTED, EXPIRED, CANCELLED -> " We are sorry: the food will not come.";
+      case RESUMED -> " The kitchen had already begun.";
+      default -> " We are sorry.";
+    };
+  }
+
+  /** Without columns, because most programs show plain text in a proportional font. */
+  private static String receipt(Receipt receipt, boolean quotes) {
+    List<String> rows = new ArrayList<>();
+    if (quotes) {
+      Receipt.Seller seller = receipt.seller();
+      Stream.of(seller.name(), seller.address())
+          .filter(Objects::nonNull)
+          .map(TextCleaner::plain)
+          .forEach(rows::add);
+      Optional.ofNullable(seller.vatNumber()).ifPresent(number -> rows.add("VAT number " + number));
+      rows.add("");
+      receipt.lines().forEach(line -> rows.add(row(dish(line), line.linePence())));
+      rows.add("");
+    }
+    rows.add(row("Dishes", receipt.subtotalPence()));
+    addIfAny(rows, "Discount", -receipt.discountPence());
+    addIfAny(rows, "Delivery", receipt.deliveryFeePence());
+    addIfAny(rows, "Service fee", receipt.serviceFeePence());
+    addIfAny(rows, "Tip", receipt.tipPence());
+    rows.add(row("Total", receipt.totalPence()));
+    rows.add("");
+    rows.add("Once the order is completed, its page has the receipt to print.");
+    return String.join("\n", rows);
+  }
+
+  private static String dish(Receipt.Line line) {
+    List<String> details =
+        Stream.concat(Stream.ofNullable(line.heading()), line.choices().stream()).toList();
+    String name = line.name() + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
+    return line.quantity() + " \u00d7 " + TextCleaner.plain(name);
+  }
+
+  private static void addIfAny(List<String> rows, String label, long pence) {
+    if (pence != 0) {
+      rows.add(row(label, pence));
+    }
+  }
+
+  private static String row(String label, long pence) {
+    return label + ": " + Money.pounds(pence);
+  }
+
+  private Mail stoppable(String fromName, String subject, List<String> parts) {
+    String url = link("stop", keys.stopSecret(to.addressee(keys).hashes().mailbox()));
+    List<String> all = new ArrayList<>(parts);
+    all.add("Not you, or no more mails? Stop them here:\n" + url);
+    return mail(fromName, subject, all, url);
+  }
+
+  private Mail mail(String fromName, String subject, List<String> parts, String stopUrl) {
+    return new Mail(
+        action.task().id(),
+        action.wantedAtMillis(),
+        settings.mailFrom(),
+        fromName,
+        to.email().email(),
+        subject,
+        String.join("\n\n", parts) + "\n",
+        stopUrl);
+  }
+
+  /** The page for an account asks for its password. */
+  private String confirmLink() {
+    String secret = keys.confirmSecret(to.email().person(), to.email().email());
+    return link(to.accountName() == null ? "confirm" : "confirm-account", secret);
+  }
+
+  /** The secret stands behind the #, which browsers send to no server. */
+  private String link(String view, String secret) {
+    return settings.publicUrl() + "/mail#/" + view + "/" + secret;
+  }
+
+  static String host(Settings settings) {
+    return URI.create(settings.publicUrl()).getHost();
+  }
+}

@@ -1,0 +1,134 @@
+package grapevine.ordering.mail;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Money;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.ArrivalEstimate;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.takings.Receipt;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * How an order is doing, in words for a mail and for the page that its link opens. It has nothing
+ * that the customer has written, because a mistyped address sends it to a stranger.
+ *
+ * @param phone the restaurant's; null if it has stated none
+ * @param reached the statuses of the order's events, each once
+ * @param expected when the food comes, or can be collected; null if that is past or not known
+ * @param reason why the restaurant or an operator has ended the order; null if none was given
+ * @param money what is paid, or what comes back
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record OrderStatusText(
+    String restaurantId,
+    String restaurantName,
+    String phone,
+    FulfilmentType service,
+    List<String> reached,
+    String expected,
+    String reason,
+    String money,
+    Receipt receipt) {
+  private static final ZoneId LONDON = ZoneId.of("Europe/London");
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("EEEE d MMMM", Locale.UK).withZone(LONDON);
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm", Locale.UK).withZone(LONDON);
+
+  static OrderStatusText of(Order order, Receipt receipt, String phone) {
+    boolean isLost = OrderStatus.namesLost(order.status());
+    return new OrderStatusText(
+        order.restaurantId(),
+        order.restaurantName(),
+        phone,
+        order.service(),
+        order.events().stream().map(Order.Event::status).distinct().toList(),
+        isLost || order.arrival() == null ? null : expected(order.arrival(), order.service()),
+        isLost ? reason(order) : null,
+        isLost ? moneyBack(order) : moneyDue(order),
+        receipt);
+  }
+
+  private static String expected(ArrivalEstimate arrival, FulfilmentType service) {
+    Instant from = Instant.ofEpochMilli(Rfc3339.toMillis(arrival.from()));
+    Instant to = Instant.ofEpochMilli(Rfc3339.toMillis(arrival.to()));
+    String what =
+        service == FulfilmentType.COLLECTION
+            ? "be ready to collect"
+            : arrival.travelUnknown() == null ? "arrive" : "leave the restaurant";
+    return "It should %s on %s, between %s and %s."
+        .formatted(what, DAY.format(from), CLOCK.format(from), CLOCK.format(to));
+  }
+
+  private static String reason(Order order) {
+    String reason = null;
+    for (Order.Event event : order.events()) {
+      if (event.status().equals(order.status()) && !event.by().equals("customer")) {
+        reason = event.reason();
+      }
+    }
+    return reason == null || reason.isBlank() ? null : reason;
+  }
+
+  private static String moneyDue(Order order) {
+    if (order.toCollectPence() > 0) {
+      String where = order.service() == FulfilmentType.DELIVERY ? "at the door" : "at the counter";
+      return "%s %s %s."
+          .formatted(
+              order.isCompleted() ? "You have paid" : "You pay",
+              Money.pounds(order.toCollectPence()),
+              where);
+    }
+    if (!order.isPaidOnline()) {
+      return "There is nothing to pay "
+          + (order.unpaidPence() > 0 ? "at the door. See the receipt." : "now.");
+    }
+    return order.payment().online() == OrderPayment.Online.TAKEN
+        ? "You have paid %s online.".formatted(Money.pounds(order.payment().takenPence()))
+        : "%s is held on your card. What you owe is taken when the food is ready."
+            .formatted(Money.pounds(order.payment().onlinePence()));
+  }
+
+  private static String moneyBack(Order order) {
+    if (order.collectedPence() > 0) {
+      return "You have paid %s. Ask the restaurant about a refund."
+          .formatted(Money.pounds(order.collectedPence()));
+    }
+    OrderPayment payment = order.payment();
+    if (payment == null || payment.online() == null) {
+      return "You have paid nothing, and there is nothing to pay.";
+    }
+    return switch (payment.online()) {
+      case UNPAID -> "Nothing was taken from your card.";
+      case HELD -> "You get back what is held on your card.";
+      case RELEASING, RELEASED ->
+          "Nothing is taken from your card. Your bank may still show the hold for some days.";
+      case TAKEN ->
+          "You have paid %s online. %s"
+              .formatted(Money.pounds(payment.takenPence()), refunds(order));
+    };
+  }
+
+  private static String refunds(Order order) {
+    if (order.owedPence() > 0) {
+      return "A refund has failed, so the restaurant owes you %s."
+          .formatted(Money.pounds(order.owedPence()));
+    }
+    long pence =
+        order.payment().refunds().stream()
+            .filter(refund -> refund.state() != Refund.State.STOPPED)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    return pence > 0
+        ? "You get %s back.".formatted(Money.pounds(pence))
+        : "No refund has been made so far. The order's page shows any that follows.";
+  }
+}

@@ -1,0 +1,27 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ErasedValues;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+
+/** Forced: notes why a mail has not gone, so that the person can be told. */
+public record RecordUnsentMail(String personId, String address, UnsentReason hindrance, long atMillis)
+    implements ForcedOperation {
+
+  public RecordUnsentMail {
+    Bounds.required("personId", personId, Bounds.ID_CHARS);
+    Bounds.required("address", address, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = MailFacts.keptBackKey(personId);
+    if (hindrance != null || state.get(key).isPresent()) {
+      state.keep(
+          key, new MailFacts.LastUnsent(address, hindrance, atMillis, ErasedValues.audienceOf(personId)));
+    }
+    return ForcedResult.DONE;
+  }
+}

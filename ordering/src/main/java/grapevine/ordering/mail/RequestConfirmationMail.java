@@ -1,0 +1,35 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+
+/**
+ * Forced: mails the link that confirms an address, if the limits allow it.
+ *
+ * @param test whether an operator tries the mail server out. No limit applies to that
+ */
+public record RequestConfirmationMail(Hash128 call, HashedRecipient to, boolean test, long atMillis)
+    implements ForcedOperation {
+
+  public RequestConfirmationMail {
+    Bounds.present("call", call);
+    Bounds.present("to", to);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    if (test || to.admit(atMillis, state).isEmpty()) {
+      AccountMail mail = test ? AccountMail.TEST : AccountMail.CONFIRM;
+      mail.want(call, to.personId(), to.hashes().address(), atMillis, state);
+    }
+    return ForcedResult.DONE;
+  }
+
+  @Override
+  public String person() {
+    return to.personId();
+  }
+}

@@ -1,0 +1,79 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.accounts.Role;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Forced: mails a link that resets a password, if the account has confirmed an address with its
+ * password. The result is the same if nothing is sent. Operators get no such mail: whoever could
+ * read it, at the mail server or in the mailbox, would have the whole cluster.
+ *
+ * @param accountId null if no account has the name
+ * @param address the hash of what was typed, if that is an address; else null. It counts before the
+ *     name, because anybody can choose a name
+ * @param linkId that of the secret which {@link MailKeys#resetSecret} gives for the task
+ */
+public record RequestPasswordReset(
+    Hash128 call, String accountId, String address, String linkId, long atMillis)
+    implements ForcedOperation {
+  private static final Duration LINK_LIFE = Duration.ofHours(1);
+
+  public RequestPasswordReset {
+    Bounds.present("call", call);
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+    Bounds.optional("address", address, Bounds.ID_CHARS);
+    Bounds.required("linkId", linkId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Stream.concat(
+            Stream.ofNullable(address).flatMap(hash -> holders(hash, state)),
+            Stream.ofNullable(accountId))
+        .flatMap(
+            id ->
+                AccountFacts.<RuntimeException>living(state::find, id)
+                    .map(fact -> fact.toAccount(id))
+                    .stream())
+        .filter(account -> account.role() != Role.OPERATOR)
+        .findFirst()
+        .ifPresent(account -> mail(account, state));
+    return ForcedResult.DONE;
+  }
+
+  private static Stream<String> holders(String address, ForcedState state) {
+    return MailFacts.holders(address, state)
+        .filter(
+            id ->
+                state
+                    .find(MailFacts.confirmedKey(id), MailFacts.ConfirmedAddress.class)
+                    .filter(last -> last.address().equals(address))
+                    .isPresent());
+  }
+
+  private void mail(Account account, ForcedState state) {
+    Optional<MailFacts.ConfirmedAddress> confirmed =
+        state.find(MailFacts.confirmedKey(account.id()), MailFacts.ConfirmedAddress.class);
+    if (confirmed.isEmpty() || !MailRateLimit.RESET.allows(account.id(), atMillis, state)) {
+      return;
+    }
+    MailRateLimit.RESET.count(account.id(), account.id(), atMillis, state);
+    int turn = account.standingOrFirst().passwordTurn();
+    long expiry = atMillis + LINK_LIFE.toMillis();
+    new IssueLink(
+            linkId, new OneTimeLink(OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry))
+        .decide(state);
+    AccountMail.RESET.want(call, account.id(), confirmed.get().address(), atMillis, state);
+  }
+}

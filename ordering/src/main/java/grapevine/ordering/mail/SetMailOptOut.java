@@ -1,0 +1,24 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+
+/**
+ * Forced: the reader of a mailbox stops our mails, whoever gives the address, or allows them again.
+ */
+public record SetMailOptOut(String mailbox, boolean stopped) implements ForcedOperation {
+
+  public SetMailOptOut {
+    Bounds.required("mailbox", mailbox, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    if (stopped != MailFacts.<RuntimeException>isStopped(mailbox, state::find)) {
+      state.keep(MailFacts.stoppedKey(mailbox), new MailFacts.OptOut(stopped));
+    }
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,30 @@
+package grapevine.ordering.notifications;
+
+import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.ActionPerformer;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Holds a message back until this member has the rows that it follows from. A decision can arrive
+ * before their gossip, and the sender would take the message for outdated.
+ */
+public record DeferringPerformer(ActionPerformer sender) implements ActionPerformer {
+  private static final long PAUSE_MILLIS = 1_000;
+
+  /** After a restore, the rows may never come. */
+  private static final long WAIT_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
+
+  @Override
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
+    // Other mails, such as a link to reset a password, are about no order.
+    boolean isWaiting =
+        Notification.isIn(action.task())
+            && nowMillis - action.wantedAtMillis() < WAIT_MILLIS_MAX
+            && !states.newest(state -> NotificationReader.of(state).knows(Notification.in(action.task())));
+    return isWaiting
+        ? Attempt.later(nowMillis + PAUSE_MILLIS)
+        : sender.perform(action, states, nowMillis);
+  }
+}

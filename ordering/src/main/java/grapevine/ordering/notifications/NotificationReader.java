@@ -1,0 +1,119 @@
+package grapevine.ordering.notifications;
+
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQueryHandler;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderPermissions;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.state.CommittedState;
+import java.util.Optional;
+
+/**
+ * Reads what a performer needs to send a message, from one committed state. Rights count as they
+ * are now, and so does the order: what is no longer true is not told.
+ */
+public record NotificationReader(ContactReader contacts) {
+  public static NotificationReader of(CommittedState state) {
+    return new NotificationReader(ContactReader.of(state));
+  }
+
+  public record Mail(SetEmail to, Order order) {}
+
+  /**
+   * @param order as the subscriber may see it
+   */
+  public record Push(SetSubscription to, Order order) {}
+
+  /** Empty if nothing is to be sent any more. */
+  public Optional<Mail> mail(Notification telling) throws CommittedState.Outdated {
+    Optional<SetEmail> email = contacts.email(telling.person());
+    if (email.isEmpty()
+        || contacts.facts().account(telling.person()).filter(Account::deleted).isPresent()) {
+      return Optional.empty();
+    }
+    return order(telling)
+        .filter(found -> isStillTrue(telling, found))
+        .map(found -> new Mail(email.get(), found.order()));
+  }
+
+  /** Empty if nothing is to be sent any more. */
+  public Optional<Push> push(Notification telling) throws CommittedState.Outdated {
+    Optional<SetSubscription> to =
+        contacts.subscriptions(telling.person()).stream()
+            .filter(each -> each.id().equals(telling.subscriptionId()))
+            .findFirst();
+    Optional<OrderReader.Found> found = order(telling).filter(it -> isStillTrue(telling, it));
+    if (to.isEmpty() || found.isEmpty()) {
+      return Optional.empty();
+    }
+    Viewer viewer = contacts.subscriber(to.get()).orElseThrow();
+    Order order = found.get().order();
+    OrderPermissions rights =
+        found.get().rights(contacts.facts().ownerOf(order.restaurantId()).orElse(null));
+    Optional<OrderView> view =
+        switch (to.get().kind()) {
+          case CUSTOMER ->
+              Optional.of(OrderView.ALL)
+                  .filter(all -> rights.actors(viewer).contains(Actor.CUSTOMER));
+          case KITCHEN ->
+              Optional.of(OrderView.KITCHEN)
+                  .filter(kitchen -> rights.actors(viewer).contains(Actor.RESTAURANT));
+          case COURIER -> Optional.of(OrderView.OFFER).filter(offer -> mayTake(viewer, order));
+        };
+    return view.map(it -> new Push(to.get(), it.show(order)));
+  }
+
+  /** Whether this state has the contact, the order, and the events that the message is about. */
+  boolean knows(Notification telling) throws CommittedState.Outdated {
+    Optional<OrderReader.Found> found = order(telling);
+    if (found.isEmpty() || !contacts.hasEverHad(telling.person(), telling.subscriptionId())) {
+      return false;
+    }
+    OrderStatus told = QueueNotifications.NotifiedStatus.in(contacts.facts(), telling.orderId());
+    boolean isStatus =
+        telling.occasion() != NotificationType.DELAYED && telling.occasion() != NotificationType.SHORTENED;
+    String at = Rfc3339.ofMillis(telling.atMillis());
+    return found.get().exactStatus().compareTo(told) >= 0
+        && (isStatus
+            || found.get().order().events().stream().anyMatch(event -> event.at().equals(at)));
+  }
+
+  /** The task of a courier who has to wait for the restaurant's own drivers is due only then. */
+  private static boolean mayTake(Viewer viewer, Order order) {
+    return viewer.drivesFor(order.restaurantId())
+        || (viewer.deliversForAll() && order.drivers() != DriverPolicy.OWN);
+  }
+
+  private Optional<OrderReader.Found> order(Notification telling) throws CommittedState.Outdated {
+    return OrderQueryHandler.once(contacts.facts()).find(telling.orderId());
+  }
+
+  private static boolean isStillTrue(Notification telling, OrderReader.Found found) {
+    OrderStatus status = found.exactStatus();
+    return switch (telling.occasion()) {
+      // The e-mail is also the receipt, so later steps do not outdate it.
+      case PLACED ->
+          telling.subscriptionId() == null ? !status.isLost() : status == OrderStatus.PLACED;
+      case ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY, COMPLETED ->
+          status.name().equals(telling.occasion().name());
+      // Only the first refusal is told, so it stands for whichever has won since.
+      case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED -> status.isLost();
+      case RESUMED, SHORTENED -> !status.isLost();
+      case DELAYED -> !status.isFinal();
+      case NEW_ORDER ->
+          status == OrderStatus.PLACED
+              || (status == OrderStatus.ACCEPTED && found.order().wantedAt() != null);
+      case OFFER -> OrderProgress.OFFERED.contains(status) && found.order().courier() == null;
+    };
+  }
+}

@@ -1,0 +1,37 @@
+package grapevine.ordering.notifications;
+
+/** Why somebody is told of an order. Tasks hold the names, so they must never change. */
+public enum NotificationType {
+  /** The order has reached the kitchen. An online order does that when it is paid. */
+  PLACED(true),
+  ACCEPTED(false),
+  PREPARING(false),
+  READY(false),
+  OUT_FOR_DELIVERY(false),
+  COMPLETED(false),
+  REJECTED(true),
+  EXPIRED(true),
+  /** By the restaurant or an operator. Customers are not told what they have done themselves. */
+  CANCELLED(true),
+  DELIVERY_FAILED(true),
+  /** The order had come to nothing, and goes ahead after all, because a concurrent step has won. */
+  RESUMED(true),
+  DELAYED(true),
+  /** The kitchen has taken dishes off. */
+  SHORTENED(false),
+  /** For a kitchen: an order waits for its answer, or an order for later is due. */
+  NEW_ORDER(false),
+  /** For a courier: the delivery can be claimed. */
+  OFFER(false);
+
+  private final boolean isMailed;
+
+  NotificationType(boolean isMailed) {
+    this.isMailed = isMailed;
+  }
+
+  /** Whether it is told by e-mail as well as by push. */
+  public boolean isMailed() {
+    return isMailed;
+  }
+}

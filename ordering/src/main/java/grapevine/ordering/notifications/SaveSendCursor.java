@@ -1,0 +1,134 @@
+package grapevine.ordering.notifications;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ErasedValues;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.Operation;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Batch;
+import grapevine.ordering.outbox.SendCursor;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
+import grapevine.ordering.webhooks.CompletedDeliveries;
+import grapevine.ordering.webhooks.WebhookEvent;
+import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.protocol.CallId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Forced: saves how far one member has got with the events of an order. The member holds it in
+ * memory first, and adds to it while it sends. It loses if anything was announced meanwhile. The
+ * events that are then still unannounced are sent again.
+ *
+ * @param announce the events that the member has read
+ * @param announcedBefore how many events of the order were announced when the member began
+ * @param erasedBefore {@link ErasedValues#lastTurn} at that time
+ * @param told the highest status that people know of; null if the order has nobody to tell
+ * @param actions the deliveries and messages that follow from the events, as far as each has got
+ * @param findings what their tries have learned
+ */
+public record SaveSendCursor(
+    QueueWebhookEvents announce,
+    int announcedBefore,
+    long erasedBefore,
+    OrderStatus told,
+    List<Action> actions,
+    List<Operation> findings)
+    implements SendCursor {
+
+  public SaveSendCursor {
+    Bounds.present("announce", announce);
+    actions = List.copyOf(actions);
+    findings = List.copyOf(findings);
+  }
+
+  /** This one, followed by a cursor that has only later events and their actions. */
+  SaveSendCursor plus(SaveSendCursor later) {
+    return new SaveSendCursor(
+        new QueueWebhookEvents(
+            announce.orderId(),
+            announce.restaurantId(),
+            both(announce.events(), later.announce.events()),
+            announce.atMillis()),
+        announcedBefore,
+        erasedBefore,
+        later.told == null ? told : later.told,
+        both(actions, later.actions),
+        findings);
+  }
+
+  @Override
+  public String orderId() {
+    return announce.orderId();
+  }
+
+  /** People would mind a repeat after a crash, and a retry needs its fact. */
+  @Override
+  public boolean mayWait() {
+    return actions.stream().allMatch(CompletedDeliveries::canHold);
+  }
+
+  @Override
+  public SaveSendCursor with(Action before, Action now, List<Operation> learned) {
+    List<Action> all = actions.stream().map(each -> each.equals(before) ? now : each).toList();
+    return new SaveSendCursor(
+        announce, announcedBefore, erasedBefore, told, all, both(findings, learned));
+  }
+
+  List<Long> marks() {
+    return announce.events().stream().map(WebhookEvent::mark).toList();
+  }
+
+  @Override
+  public boolean isPossible(CallId callId) {
+    return Batch.areSteps(findings, callId)
+        && actions.stream().allMatch(action -> action.task() != null && action.state() != null);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
+    List<Long> before = facts.announced(announce.orderId());
+    if (before.size() != announcedBefore || mayNameTheErased(state)) {
+      return ForcedResult.SUPERSEDED;
+    }
+    state.keep(
+        WebhookFacts.announcedKey(announce.orderId()),
+        new WebhookFacts.Announced(both(before, marks())));
+    if (told != null) {
+      state.keep(QueueNotifications.NotifiedStatus.key(announce.orderId()), new QueueNotifications.NotifiedStatus(told));
+    }
+    CompletedDeliveries.keep(actions.stream().filter(CompletedDeliveries::canHold).toList(), state);
+    for (Action action : actions) {
+      // The office and exports show mails that have ended. Nothing shows push messages.
+      boolean isShown = action.task().kind() != Task.Kind.PUSH && !CompletedDeliveries.canHold(action);
+      if (action.isOpen() || isShown) {
+        state.keep(Action.key(action.task().id()), action);
+      }
+    }
+    // The member may not have known of a webhook yet.
+    Set<String> known = actions.stream().map(it -> it.task().id()).collect(Collectors.toSet());
+    for (Task task : announce.deliveries(facts.reaching(announce.restaurantId()), level())) {
+      if (!known.contains(task.id())) {
+        Action.want(task, announce.atMillis(), state);
+      }
+    }
+    findings.forEach(finding -> ((ForcedOperation) finding).decide(state));
+    return ForcedResult.DONE;
+  }
+
+  /** An erasure that has erased its last row meanwhile would not find the rows of the messages. */
+  private boolean mayNameTheErased(ForcedState state) {
+    return told != null && ErasedValues.<RuntimeException>lastTurn(state::find) != erasedBefore;
+  }
+
+  private static <T> List<T> both(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

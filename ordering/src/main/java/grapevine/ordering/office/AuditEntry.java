@@ -1,0 +1,27 @@
+package grapevine.ordering.office;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+
+/**
+ * A fact: one entry in the record of special rights. It is written once, and never changes.
+ *
+ * @param by the account that did it; null for the cluster's credential, and for retention
+ */
+@JsonIgnoreProperties(value = "audience", allowGetters = true)
+public record AuditEntry(String by, long atMillis, AuditedAction deed) {
+  @JsonProperty
+  public String audience() {
+    return deed.kind().audience();
+  }
+
+  /** An id that is known changes nothing. */
+  public void keep(String id, ForcedState state) {
+    String key = ForcedFacts.key("record", id);
+    if (state.get(key).isEmpty()) {
+      state.keep(key, this);
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package grapevine.ordering.office;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What was done with special rights. No erasure reaches it, so it must never hold a name, an
+ * address or free text.
+ *
+ * @param accountId whom it was done to; null if it is not about an account, and so the other ids
+ * @param details amounts, ids and settings, under the names that the API shows
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record AuditedAction(
+    Kind kind,
+    String accountId,
+    String restaurantId,
+    String orderId,
+    SortedMap<String, JsonNode> details) {
+  /** The names are on disks, so they must never change. */
+  public enum Kind {
+    COURIER_APPROVED,
+    APPROVAL_WITHDRAWN,
+    REFUND,
+    REFUND_REPAID,
+    ORDER_CANCELLED,
+    ORDER_SHORTENED,
+    RESET_LINK,
+    INVITATION,
+    ACCOUNT_CREATED,
+    ACCOUNT_DELETED,
+    RESTAURANT_GIVEN,
+    OWNER_REMOVED,
+    SETTINGS,
+    EXPORT,
+    ERASURE,
+    /** The cluster does this by itself. */
+    RETENTION;
+
+    String audience() {
+      return "record/" + name();
+    }
+  }
+
+  public AuditedAction {
+    details = Collections.unmodifiableSortedMap(new TreeMap<>(details));
+  }
+
+  public static AuditedAction of(Kind kind, String accountId, String restaurantId, String orderId) {
+    return new AuditedAction(kind, accountId, restaurantId, orderId, new TreeMap<>());
+  }
+
+  /** A value that is null is left out. */
+  public AuditedAction with(String detail, Object value) {
+    SortedMap<String, JsonNode> more = new TreeMap<>(details);
+    if (value != null) {
+      more.put(detail, Json.mapper().valueToTree(value));
+    }
+    return new AuditedAction(kind, accountId, restaurantId, orderId, more);
+  }
+}

@@ -1,0 +1,75 @@
+package grapevine.ordering.office;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQueryHandler;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.text.SearchTerm;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds orders by number, name, street, phone or postcode. Only a match has its events read. */
+final class OrderMatcher extends OrderScan<OperationRow> {
+  private static final int ORDERS_MAX = 1_000;
+
+  private final CommittedState committed;
+  private final OrderQueryHandler orders;
+  private final long sinceMillis;
+  private final Optional<String> number;
+  private final SearchTerm text;
+
+  OrderMatcher(CommittedState committed, OrderQueryHandler orders, OfficeQuery.SearchOrders query) {
+    super(ORDERS_MAX);
+    this.committed = committed;
+    this.orders = orders;
+    this.sinceMillis = query.sinceMillis();
+    this.number = OrderNumber.parse(query.text());
+    this.text = new SearchTerm(query.text());
+  }
+
+  @Override
+  List<OperationRow> next(String restaurantId, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    long list = IndexKeys.ofRestaurant(restaurantId);
+    ListCursor from = after == null ? ListCursor.START : after;
+    return committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, from, limit).stream()
+        .takeWhile(row -> row.indexEntry().atMillis() >= sinceMillis)
+        .toList();
+  }
+
+  @Override
+  ListCursor placeOf(OperationRow row) {
+    return ListCursor.at(row);
+  }
+
+  @Override
+  Optional<Order> sought(OperationRow row) throws CommittedState.Outdated {
+    String id = DerivedIds.orderId(Hash128.of(row.callId()));
+    boolean isMeant =
+        number.isPresent()
+            ? number.get().equals(OrderNumber.of(id))
+            : row.as(PlaceOrder.class).filter(order -> matches(order, row.isErased())).isPresent();
+    return isMeant ? orders.find(id).map(OrderReader.Found::order) : Optional.empty();
+  }
+
+  private boolean matches(PlaceOrder order, boolean isErased) {
+    // The word that stands for an erased name is nobody's name.
+    DeliverTo to = isErased ? null : order.deliverTo();
+    String words = OrderNumber.of(order.orderId()) + " " + order.restaurantName();
+    return text.matches(
+        to == null ? words : String.join(" ", words, to.name(), to.line1()),
+        to == null ? null : to.phone(),
+        Objects.toString(order.postcode(), null));
+  }
+}

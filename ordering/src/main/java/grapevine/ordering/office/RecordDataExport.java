@@ -1,0 +1,34 @@
+package grapevine.ordering.office;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+
+/**
+ * Forced: an operator gets somebody's personal data. That changes nothing but the record.
+ *
+ * @param by the account; null for the cluster's credential
+ * @param accountId whose data it is; null for a guest or a caller
+ * @param orderId by which the operator has named the person; else null
+ */
+public record RecordDataExport(String entryId, String by, long atMillis, String accountId, String orderId)
+    implements ForcedOperation {
+
+  public RecordDataExport {
+    Bounds.required("entryId", entryId, Bounds.ID_CHARS);
+    Bounds.optional("by", by, Bounds.ID_CHARS);
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+    if (orderId != null) {
+      DerivedIds.requireOrderId(orderId);
+    }
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    AuditedAction deed = AuditedAction.of(AuditedAction.Kind.EXPORT, accountId, null, orderId);
+    new AuditEntry(by, atMillis, deed).keep(entryId, state);
+    return ForcedResult.DONE;
+  }
+}

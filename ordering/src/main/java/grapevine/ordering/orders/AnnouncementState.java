@@ -1,0 +1,117 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.WebhookEvent;
+import grapevine.ordering.webhooks.WebhookFacts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What an order's rows have to tell webhooks and people, and how much of it is announced. It does
+ * not depend on the sequence of the rows.
+ *
+ * @param history the events of the order's own rows, the oldest first; empty if nobody is told of
+ *     this order
+ * @param claim the newest change of its claim; null without one
+ * @param start null unless its customer has given a contact after placing it
+ */
+public record AnnouncementState(
+    List<WebhookEvent> history,
+    WebhookEvent claim,
+    WebhookFacts.Announced announced,
+    StartNotifications start) {
+  static final AnnouncementState NOTHING =
+      new AnnouncementState(List.of(), null, WebhookFacts.Announced.NONE, null);
+
+  private static final Comparator<WebhookEvent> OLDEST_FIRST =
+      Comparator.comparingLong(WebhookEvent::atMillis)
+          .thenComparing(WebhookEvent::type)
+          .thenComparingLong(WebhookEvent::mark);
+
+  public AnnouncementState {
+    history = List.copyOf(history);
+  }
+
+  static AnnouncementState of(PlaceOrder order, StartNotifications start) {
+    if (order.announced() == null && start == null) {
+      return NOTHING;
+    }
+    WebhookEvent placed = WebhookEvent.of(EventType.PLACED, "", order.placedAtMillis());
+    WebhookEvent accepted = WebhookEvent.of(EventType.ACCEPTED, "", order.placedAtMillis());
+    boolean isAccepted = order.firstStatus() == OrderStatus.ACCEPTED;
+    return new AnnouncementState(
+        isAccepted ? List.of(placed, accepted) : List.of(placed), null, NOTHING.announced, start);
+  }
+
+  AnnouncementState after(OrderChange change) {
+    if (history.isEmpty()) {
+      return this;
+    }
+    if (change.announced() != null) {
+      return new AnnouncementState(history, claim, change.announced(), start);
+    }
+    if (change.isClaim()) {
+      IndexEntry entry = change.row().indexEntry();
+      EventType type = entry.audience() == null ? EventType.UNCLAIMED : EventType.CLAIMED;
+      // A fact is indexed under the number of its decision, not under a time.
+      return new AnnouncementState(
+          history, WebhookEvent.of(type, Long.toString(entry.atMillis()), 0), announced, start);
+    }
+    // Choosing the door only ends the wait for payment, and the order's first event tells of that.
+    if (!(change.event() instanceof OrderEvent event) || event instanceof PayAtDoor) {
+      return this;
+    }
+    List<WebhookEvent> longer = new ArrayList<>(history);
+    EventType.ofHistory(event.event().status())
+        .map(type -> WebhookEvent.of(type, change.row().callId().toString(), event.atMillis()))
+        .ifPresent(longer::add);
+    longer.sort(OLDEST_FIRST);
+    return new AnnouncementState(longer, claim, announced, start);
+  }
+
+  /** The events that are not announced yet. An order that only its customer sees has none. */
+  List<WebhookEvent> news(PaymentState paying, OrderStatus status) {
+    if (history.isEmpty() || paying.isHidden()) {
+      return List.of();
+    }
+    List<WebhookEvent> events = new ArrayList<>(history);
+    if (claim != null) {
+      events.add(claim);
+    }
+    if (paying.book() != null) {
+      addMoney(paying.book(), status, events);
+    }
+    events.removeIf(event -> announced.marks().contains(event.mark()));
+    return events;
+  }
+
+  private static void addMoney(Payment book, OrderStatus status, List<WebhookEvent> events) {
+    boolean isReleased = book.releases() || book.stage() == ProviderStatus.Stage.RELEASED;
+    if (book.heldAtMillis() != null && isReleased && !status.isLost()) {
+      events.add(WebhookEvent.of(EventType.PAYMENT_RELEASED, "", 0));
+    }
+    for (Refund refund : book.refunds()) {
+      if (isMadeWithoutRow(refund)) {
+        events.add(WebhookEvent.of(EventType.REFUND, refund.id(), refund.atMillis()));
+      }
+      if (refund.state() == Refund.State.FAILED) {
+        events.add(WebhookEvent.of(EventType.REFUND_FAILED, refund.id(), 0));
+      }
+    }
+  }
+
+  /**
+   * Only a refund that a person has asked for here has a row, which is in the history. An automatic
+   * one counts when it has reached the provider, because until then another can take its place.
+   */
+  private static boolean isMadeWithoutRow(Refund refund) {
+    boolean isMade =
+        refund.state() != Refund.State.WANTED && refund.state() != Refund.State.STOPPED;
+    return isMade && (refund.isAutomatic() || refund.reason() == null);
+  }
+}

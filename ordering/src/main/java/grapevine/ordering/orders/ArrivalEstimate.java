@@ -1,0 +1,22 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+
+/**
+ * When an order is expected at the customer's door, or can be collected.
+ *
+ * @param from in RFC 3339, as is {@code to}
+ * @param preparationMinutes how long the kitchen usually takes
+ * @param travelMinutes how long the way takes; 0 if the customer collects the order, or if it is
+ *     not known
+ * @param travelUnknown as in {@link grapevine.ordering.OrderTiming}
+ */
+public record ArrivalEstimate(
+    String from,
+    String to,
+    int preparationMinutes,
+    int travelMinutes,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Boolean travelUnknown) {}

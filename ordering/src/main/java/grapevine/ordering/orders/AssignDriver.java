@@ -1,0 +1,25 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+
+/**
+ * The restaurant gives a delivery to one of its own people, or takes it back. It is a causal
+ * update, so it needs no majority. The newest one by (lamport, call id) counts. While it names
+ * somebody, it wins over a courier's claim, because the restaurant has the food.
+ *
+ * @param driver the account that delivers; null to take the delivery back
+ */
+public record AssignDriver(String orderId, String driver, Actor by, long atMillis)
+    implements OrderEvent {
+  public AssignDriver {
+    DerivedIds.requireOrderId(orderId);
+    Bounds.optional("driver", driver, Bounds.ID_CHARS);
+    Bounds.present("by", by);
+  }
+
+  @Override
+  public Order.Event event() {
+    return Order.Event.of(driver == null ? "TAKEN_BACK" : "HANDED_OVER", atMillis, by, null);
+  }
+}

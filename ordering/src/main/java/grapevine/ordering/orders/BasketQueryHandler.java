@@ -1,0 +1,243 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OrderTiming;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.SubscriberCheck;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.PlaceReader;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantReader.ConfiguredRestaurant;
+import grapevine.ordering.restaurants.PaymentTerms;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
+import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.protocol.CallId;
+import java.util.Optional;
+
+/** Answers what a customer asks before an order: the price, the free times, the last basket. */
+public record BasketQueryHandler(
+    CommittedState committed,
+    RestaurantReader kitchens,
+    FactReader facts,
+    VoucherReader vouchers,
+    OrderReader orders,
+    OrderQueryHandler orderAnswers,
+    CatalogueQueries catalogue,
+    PlaceReader places) {
+  Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
+    QuoteRequest request = meant(get.request());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), get.byTelephone());
+    if (restaurant.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    BasketLimits limits =
+        facts.limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
+    Answer quoted =
+        new OrderQuery.Quoted(
+            shownQuote(restaurant.get(), request, limits, get.atMillis()),
+            PaymentTerms.of(request.restaurantId(), facts));
+    return awaiting(quoted, request, restaurant, get.atMillis());
+  }
+
+  Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
+    QuoteRequest request = meant(prepare.request());
+    Optional<VoucherUsageLimit> voucherUse = vouchers.use(request.voucher());
+    BasketLimits limits = facts.limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.byTelephone());
+    Optional<Quote> quote =
+        restaurant.isEmpty()
+            ? Optional.empty()
+            : Optional.of(quote(restaurant.get(), request, limits, prepare.atMillis()));
+    // If the order exists already, its update finds that out. Only before a refusal must the order
+    // be looked up here. Otherwise a retry would be refused because the restaurant has closed
+    // meanwhile, or the last portion is gone.
+    boolean mustBeForced =
+        limits.touch(request) || voucherUse.isPresent() || isDecided(prepare.orderId());
+    boolean isLookedUp =
+        prepare.thorough() || mustBeForced || quote.isEmpty() || !quote.get().orderable();
+    Optional<Found> existing =
+        isLookedUp ? orderAnswers.own(prepare.orderId(), prepare.customerId()) : Optional.empty();
+    if (existing.isEmpty() && quote.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    Optional<Restaurant> pickedUpAt = restaurant.filter(any -> isLocated(request));
+    Position pickUp = pickedUpAt.isEmpty() ? null : position(pickedUpAt.get(), prepare.atMillis());
+    String district = pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null);
+    DriverPolicy drivers = drivers(request);
+    SubscriberCheck reach = new SubscriberCheck(new ContactReader(facts));
+    boolean isWatched =
+        WebhookFacts.isAnyFor(request.restaurantId(), facts)
+            || reach.hasKitchen(request.restaurantId())
+            || (pickedUpAt.isPresent()
+                && (drivers == DriverPolicy.PUBLIC
+                    ? reach.hasCouriersNear(pickUp, district)
+                    : reach.hasCouriers()));
+    boolean isPersonal = !isWatched && reach.hasCustomers();
+    Answer prepared =
+        new OrderQuery.PreparedOrder(
+            existing.map(Found::order).orElse(null),
+            existing.map(found -> found.placed().requestHash()).orElse(null),
+            // Null only if the order exists, and its key was used again for an unknown restaurant.
+            quote.orElse(null),
+            restaurant.map(Restaurant::name).orElse(null),
+            mustBeForced,
+            voucherUse.orElse(null),
+            request.equals(prepare.request()) ? null : request.voucher(),
+            pickUp,
+            drivers,
+            district,
+            restaurant.isEmpty() ? null : vat(restaurant.get(), request),
+            PaymentTerms.of(request.restaurantId(), facts),
+            (isWatched || (isPersonal && reach.hasCustomer(prepare.customerId()))) ? true : null,
+            isPersonal ? true : null);
+    return awaiting(prepared, request, restaurant, prepare.atMillis());
+  }
+
+  /**
+   * Asks for the position that a delivery lacks: the restaurant's, or else the customer's. The
+   * answer is valid without it.
+   */
+  private Answer awaiting(
+      Answer answer, QuoteRequest request, Optional<Restaurant> restaurant, long atMillis)
+      throws CommittedState.Outdated {
+    Optional<Postcode> postcode =
+        restaurant
+            .filter(any -> isLocated(request))
+            .flatMap(
+                at -> at.position() == null ? at.postcode() : Postcode.parse(request.postcode()));
+    if (postcode.isEmpty()) {
+      return answer;
+    }
+    PlaceReader.Found where = places.find(postcode.get(), atMillis);
+    return where.isExact() ? answer : where.awaiting(answer);
+  }
+
+  /**
+   * Whether the order was decided in the forced sequence. The decision stays valid, even if it was
+   * a refusal and nothing in the basket is limited any more.
+   */
+  private boolean isDecided(String orderId) throws CommittedState.Outdated {
+    Optional<CallId> callId = DerivedIds.callIdOf(orderId);
+    return callId.isPresent() && facts.isDecided(callId.get());
+  }
+
+  private Vat vat(Restaurant restaurant, QuoteRequest request) throws CommittedState.Outdated {
+    return committed.level() < FeatureLevel.SIXTH
+        ? null
+        : Vat.of(restaurant.id(), facts)
+            .forOrder(restaurant, request.lines().stream().map(BasketLine::itemId).toList());
+  }
+
+  private DriverPolicy drivers(QuoteRequest request) throws CommittedState.Outdated {
+    if (committed.level() < FeatureLevel.SIXTH) {
+      return null;
+    }
+    return request.service() == FulfilmentType.DELIVERY
+        ? DriverPolicy.of(request.restaurantId(), facts)
+        : DriverPolicy.PUBLIC;
+  }
+
+  /** The request with the voucher that its customer means, or the same request. */
+  private QuoteRequest meant(QuoteRequest request) throws CommittedState.Outdated {
+    return vouchers.meant(request.voucher()).map(request::withVoucher).orElse(request);
+  }
+
+  /** False if no courier picks the basket up, or orders cannot say yet where (R26). */
+  private boolean isLocated(QuoteRequest request) {
+    return request.service() == FulfilmentType.DELIVERY && committed.level() >= FeatureLevel.SIXTH;
+  }
+
+  /** Null if it is not known. The postcode may have been looked up since the profile was saved. */
+  private Position position(Restaurant restaurant, long atMillis) throws CommittedState.Outdated {
+    Optional<Postcode> postcode = restaurant.postcode();
+    if (restaurant.position() != null || postcode.isEmpty()) {
+      return restaurant.position();
+    }
+    return places
+        .find(postcode.get(), atMillis)
+        .place()
+        .filter(Place::isExact)
+        .map(Place::position)
+        .orElse(null);
+  }
+
+  /**
+   * The quote whose prices an order keeps. It has the discount even of a voucher that is used up,
+   * because a use can come back before the forced sequence decides the order.
+   */
+  private Quote quote(Restaurant restaurant, QuoteRequest request, BasketLimits limits, long atMillis)
+      throws CommittedState.Outdated {
+    return limits.isVoucherUsedUp()
+        ? shownQuote(restaurant, request, limits.withVoucherLeft(), atMillis)
+            .with(BasketLimits.VOUCHER_USED_UP)
+        : shownQuote(restaurant, request, limits, atMillis);
+  }
+
+  private Quote shownQuote(
+      Restaurant restaurant, QuoteRequest request, BasketLimits limits, long atMillis)
+      throws CommittedState.Outdated {
+    Optional<Postcode> postcode = Postcode.parse(request.postcode());
+    Optional<Place> place =
+        postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
+    Quote quote = catalogue.quote(restaurant, request, place, limits, atMillis);
+    if (quote.orderable() || !limits.quarters().isLimited()) {
+      return quote;
+    }
+    // A refusal may name another time, which can be on any day that takes orders.
+    SlotCapacity all = facts.quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
+    return catalogue.quote(restaurant, request, place, limits.with(all), atMillis);
+  }
+
+  Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {
+    Optional<Restaurant> restaurant = restaurant(list.restaurantId());
+    if (restaurant.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    Optional<Place> place =
+        list.postcode() == null
+            ? Optional.empty()
+            : places.find(list.postcode(), list.atMillis()).place();
+    SlotCapacity quarters = facts.quarters(list.restaurantId(), list.fromMillis(), list.untilMillis());
+    return new OrderQuery.FoundSlots(
+        list.restaurantId(),
+        quarters.perQuarter(),
+        CatalogueQueries.slots(restaurant.get(), list, place, quarters));
+  }
+
+  Answer basket(OrderQuery.GetBasket get) throws CommittedState.Outdated {
+    Optional<Found> found =
+        orders.find(get.orderId(), get.customerId()).filter(own -> own.opensFor(get.loggedIn()));
+    if (found.isEmpty()) {
+      return OrderQueryHandler.unknown();
+    }
+    Order order = found.get().order();
+    Optional<Restaurant> restaurant = restaurant(order.restaurantId());
+    return restaurant.isEmpty()
+        ? CatalogueQueries.restaurantUnknown()
+        : new OrderQuery.FoundBasket(new ReorderBuilder(restaurant.get().menu()).basket(order));
+  }
+
+  /** The restaurant as its owner runs it now. Empty if there is no such restaurant. */
+  private Optional<Restaurant> restaurant(String restaurantId) throws CommittedState.Outdated {
+    return kitchens.find(restaurantId).map(ConfiguredRestaurant::restaurant);
+  }
+
+  private Optional<Restaurant> restaurant(String restaurantId, Boolean byTelephone)
+      throws CommittedState.Outdated {
+    return restaurant(restaurantId)
+        .map(found -> byTelephone == null ? found : found.onTheTelephone());
+  }
+}

@@ -1,0 +1,86 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.AccountPermissions;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who has a part in an order. Only this class decides who may see the order, and in which roles
+ * somebody may give commands for it. Everybody else gets the answer that there is no such order.
+ *
+ * @param owner the account that owns the restaurant, null when nobody does
+ * @param byAccount as in {@link OrderPrivacy}
+ * @param courier the account that has the delivery, null while nobody has
+ * @param inHouse as in {@link Order#staysInHouse}
+ * @param hidden as in {@link Order#isHidden}
+ */
+public record OrderPermissions(
+    String restaurantId,
+    String owner,
+    String customerId,
+    boolean byAccount,
+    String courier,
+    boolean inHouse,
+    boolean hidden) {
+  public static OrderPermissions of(Order order, String owner, String customerId, boolean byAccount) {
+    return new OrderPermissions(
+        order.restaurantId(),
+        owner,
+        customerId,
+        byAccount,
+        order.courier(),
+        order.staysInHouse(),
+        order.isHidden());
+  }
+
+  public Set<Actor> actors(Viewer viewer) {
+    Set<Actor> actors = EnumSet.noneOf(Actor.class);
+    if (viewer.customerId().equals(customerId) && (!byAccount || viewer.accountId() != null)) {
+      actors.add(Actor.CUSTOMER);
+    }
+    if (hidden) {
+      return actors;
+    }
+    if (viewer.mayAsInsider(Permission.COOK, restaurantId, owner)) {
+      actors.add(Actor.RESTAURANT);
+    }
+    // The kitchen can speak for its own driver, who may have no phone at hand.
+    if (isCourier(viewer) || (actors.contains(Actor.RESTAURANT) && inHouse && courier != null)) {
+      actors.add(Actor.COURIER);
+    }
+    return actors;
+  }
+
+  /** The same rule for a courier's list of deliveries. */
+  public static boolean isCarriedBy(Order order, String courier, AccountPermissions rights) {
+    return of(order, null, null, false)
+        .isCourier(new Viewer(courier, courier, Role.COURIER, rights));
+  }
+
+  /** Whether the viewer has the delivery, and is still allowed to. */
+  private boolean isCourier(Viewer viewer) {
+    return courier != null
+        && courier.equals(viewer.accountId())
+        && (viewer.drivesFor(restaurantId) || (viewer.deliversForAll() && !inHouse));
+  }
+
+  /** Empty if the viewer may not see the order. Operators see all but unpaid ones. */
+  public Optional<OrderView> view(Viewer viewer) {
+    Set<Actor> actors = actors(viewer);
+    return actors.isEmpty() && (hidden || !viewer.is(Role.OPERATOR))
+        ? Optional.empty()
+        : Optional.of(OrderView.of(viewer, actors));
+  }
+
+  /** The order as the viewer gets it. Empty if the viewer may not see it. */
+  public Optional<OrderQuery.FoundOrder> found(Viewer viewer, Order order, OrderStatus status) {
+    List<Actor> actors = List.copyOf(actors(viewer));
+    return view(viewer)
+        .map(view -> new OrderQuery.FoundOrder(view.show(order), status, customerId, actors));
+  }
+}

@@ -1,0 +1,85 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.WatchTarget;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.WorkListEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Passes each {@link OrderQuery} to its reader, and lists the orders of a kitchen.
+ *
+ * @param looks is told at what time a kitchen looks at its orders
+ */
+public record OrderQueryDispatcher(
+    CommittedState committed,
+    BasketQueryHandler baskets,
+    OrderQueryHandler orders,
+    OpenOrderLists lists,
+    FactReader facts,
+    ObjLongConsumer<String> looks) {
+  public Answer answer(OrderQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof OrderQuery.GetOrder get) {
+      return orders.order(get);
+    }
+    if (query instanceof OrderQuery.PrepareOrder prepare) {
+      return baskets.prepared(prepare);
+    }
+    if (query instanceof OrderQuery.GetQuote get) {
+      return baskets.quoted(get);
+    }
+    if (query instanceof OrderQuery.ListOrders list) {
+      return orders.own(list);
+    }
+    if (query instanceof OrderQuery.ListKitchenOrders list) {
+      return inbox(list);
+    }
+    if (query instanceof OrderQuery.GetAdjustment get) {
+      return ReservationAdjustments.find(get.orderId(), committed);
+    }
+    if (query instanceof OrderQuery.GetPaymentStage get) {
+      return facts
+          .find(Payment.key(get.orderId()), Payment.class)
+          .map(
+              book ->
+                  new OrderQuery.FoundPaymentStage(
+                      book.stage(), book.stage() == ProviderStatus.Stage.HELD && book.takePence() > 0))
+          .orElse(new OrderQuery.FoundPaymentStage(ProviderStatus.Stage.OPEN, false));
+    }
+    if (query instanceof OrderQuery.ListSlots list) {
+      return baskets.slots(list);
+    }
+    return baskets.basket((OrderQuery.GetBasket) query);
+  }
+
+  private Answer inbox(OrderQuery.ListKitchenOrders list) throws CommittedState.Outdated {
+    if (!facts.permits(list.viewer(), Permission.COOK, list.restaurantId())) {
+      return Permission.COOK.refusal();
+    }
+    if (list.atMillis() != null) {
+      looks.accept(list.restaurantId(), list.atMillis());
+    }
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    String id = list.restaurantId();
+    // Front ends of the first release know no orders for later, and send no time.
+    long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();
+    WatchTarget.Status due = list.openOnly() ? WatchTarget.Status.OPEN : WatchTarget.Status.ALL;
+    WatchTarget.Status status = Boolean.TRUE.equals(list.later()) ? WatchTarget.Status.LATER : due;
+    List<WorkListEntry> listed = lists.board(id, status, now, after, list.limit() + 1);
+    // Two restaurants can have the same fingerprint.
+    return orders.page(
+        listed,
+        list.limit(),
+        order ->
+            Optional.of(order)
+                .filter(own -> own.restaurantId().equals(id))
+                .map(OrderView.KITCHEN::show));
+  }
+}

@@ -1,0 +1,125 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Json;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.Payload;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * What an order's rows say about its money. It does not depend on the sequence of the rows.
+ *
+ * @param isOnline whether the order was placed to be paid online
+ * @param book null before its first decision
+ * @param bookHash the content hash of the book's row
+ * @param atDoor the first choice to pay at the door instead; null without one
+ * @param price changes whenever the price does: the total as placed, plus a hash of each row that
+ *     has shortened the order
+ */
+public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long price) {
+  private static final Comparator<PayAtDoor> FIRST =
+      Comparator.comparingLong(PayAtDoor::atMillis)
+          .thenComparing(choice -> String.valueOf(choice.method()));
+
+  // The states of an order that its book has to follow. A ready order has one for each price.
+  private static final long UNDECIDED = 0;
+  private static final long NOTHING_DUE = 1;
+  private static final long READY = 2;
+
+  public static final PaymentState NOT_ONLINE = new PaymentState(false, null, 0, null, 0);
+
+  /** R10: another record of the order can replace this one, and have another total. */
+  static PaymentState of(PlaceOrder placed) {
+    return placed.paysOnline() ? new PaymentState(true, null, 0, null, placed.totalPence()) : NOT_ONLINE;
+  }
+
+  PaymentState with(Payment newest, OperationRow row) {
+    return new PaymentState(isOnline, newest, row.contentHash(), atDoor, price);
+  }
+
+  PaymentState withoutBook() {
+    return new PaymentState(isOnline, null, 0, atDoor, price);
+  }
+
+  PaymentState after(Operation event, OperationRow row) {
+    if (event instanceof PayAtDoor choice
+        && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
+      return new PaymentState(isOnline, book, bookHash, choice, price);
+    }
+    // The reason is left out, so that the book is not behind when it is erased.
+    return event instanceof RemoveOrderItems shorten
+        ? new PaymentState(
+            isOnline,
+            book,
+            bookHash,
+            atDoor,
+            price + Payload.of(Json.bytes(shorten.lines())).fingerprint(row.callId().high()))
+        : this;
+  }
+
+  /** When an online order became the kitchen's business. Null before that, and for other orders. */
+  Long openedAtMillis() {
+    if (atDoor != null) {
+      return atDoor.atMillis();
+    }
+    return book == null ? null : book.heldAtMillis();
+  }
+
+  /** Whether only its customer sees the order. */
+  public boolean isHidden() {
+    return isOnline && openedAtMillis() == null;
+  }
+
+  /** The status to join with that of the order's events. */
+  OrderStatus status() {
+    if (!isHidden()) {
+      return OrderStatus.PLACED;
+    }
+    return book != null && book.endedAtMillis() != null
+        ? OrderStatus.EXPIRED
+        : OrderStatus.AWAITING_PAYMENT;
+  }
+
+  /** What the book adds to the order's history. */
+  Optional<Order.Event> event() {
+    if (!isOnline || atDoor != null || status() == OrderStatus.AWAITING_PAYMENT) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isHidden()
+            ? new Order.Event(
+                status().publicName(),
+                Rfc3339.ofMillis(book.endedAtMillis()),
+                "system",
+                "It was not paid in time.")
+            : new Order.Event(
+                status().publicName(), Rfc3339.ofMillis(book.heldAtMillis()), Order.BY_CUSTOMER));
+  }
+
+  /** As {@link Payment#decidedFor}. */
+  long orderState(OrderStatus status) {
+    if (status.isLost()) {
+      return NOTHING_DUE;
+    }
+    if (atDoor != null) {
+      return Payment.AT_DOOR;
+    }
+    return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + price;
+  }
+
+  /** What is to be taken online. Null while that is not decided. */
+  Long duePence(OrderStatus status, long totalPence) {
+    if (status.isLost() || atDoor != null) {
+      return 0L;
+    }
+    return orderState(status) == UNDECIDED ? null : totalPence;
+  }
+
+  /** Whether the book has to be opened, or to follow the order. */
+  boolean isBehind(OrderStatus status) {
+    return isOnline && (book == null || book.decidedFor() != orderState(status));
+  }
+}

@@ -1,0 +1,35 @@
+package grapevine.ordering.orders;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A quarter of an hour, named by its first millisecond. Restaurants limit their orders by quarters.
+ * London's clocks differ from UTC by whole hours, so a quarter is the same by both.
+ */
+public final class QuarterHour {
+  public static final long MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+  private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  private QuarterHour() {}
+
+  /** The quarter that contains this time. */
+  public static long of(long atMillis) {
+    return Math.floorDiv(atMillis, MILLIS) * MILLIS;
+  }
+
+  /** The first quarter that does not begin before this time. */
+  public static long from(long atMillis) {
+    return of(atMillis + MILLIS - 1);
+  }
+
+  /** The number of the quarter's day in UTC. The orders of a day are counted in one fact. */
+  public static long dayOf(long quarter) {
+    return Math.floorDiv(quarter, DAY_MILLIS);
+  }
+
+  /** The quarter's number in its day, from 0 to 95. */
+  public static int inDay(long quarter) {
+    return (int) (Math.floorMod(quarter, DAY_MILLIS) / MILLIS);
+  }
+}

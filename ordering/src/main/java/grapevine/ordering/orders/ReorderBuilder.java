@@ -1,0 +1,77 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.restaurants.Menu;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Makes a basket of today's menu from an order's lines. An order contains only the names of its
+ * choices. If two options of a dish have a choice with the same name, it goes to the option that
+ * still lacks one.
+ */
+public final class ReorderBuilder {
+  private final Map<String, Menu.Item> menu = new TreeMap<>();
+
+  public ReorderBuilder(Menu today) {
+    for (Menu.Category category : today.categories()) {
+      category.items().forEach(item -> menu.put(item.id(), item));
+    }
+  }
+
+  public ReorderBasket basket(Order order) {
+    List<BasketLine> lines = new ArrayList<>();
+    List<ReorderBasket.Missing> missing = new ArrayList<>();
+    for (QuotedLine line : order.lines()) {
+      Menu.Item item = menu.get(line.itemId());
+      if (item == null) {
+        missing.add(new ReorderBasket.Missing(line.itemId(), line.name(), null));
+      } else {
+        // The customer wanted all of them, even if some had run out.
+        int quantity = line.ordered() == null ? line.quantity() : line.ordered();
+        lines.add(
+            new BasketLine(
+                item.id(), quantity, choices(item, line.choices(), missing), line.note()));
+      }
+    }
+    String postcode = order.postcode() == null ? null : order.postcode().text();
+    QuoteRequest request =
+        new QuoteRequest(order.restaurantId(), order.service(), postcode, lines, null, 0);
+    return new ReorderBasket(order.id(), request, missing);
+  }
+
+  private static List<String> choices(
+      Menu.Item item, List<String> names, List<ReorderBasket.Missing> missing) {
+    TreeSet<String> taken = new TreeSet<>();
+    List<String> ids = new ArrayList<>();
+    for (String name : names) {
+      Optional<String> id = choice(item, name, taken);
+      id.ifPresentOrElse(
+          found -> {
+            taken.add(found);
+            ids.add(found);
+          },
+          () -> missing.add(new ReorderBasket.Missing(item.id(), item.name(), name)));
+    }
+    return ids;
+  }
+
+  private static Optional<String> choice(Menu.Item item, String name, TreeSet<String> taken) {
+    Optional<String> spare = Optional.empty();
+    for (Menu.Option option : item.options()) {
+      long count = option.choices().stream().filter(each -> taken.contains(each.id())).count();
+      for (Menu.Choice choice : option.choices()) {
+        if (choice.name().equals(name) && !taken.contains(choice.id()) && count < option.max()) {
+          if (count < option.min()) {
+            return Optional.of(choice.id());
+          }
+          spare = spare.isEmpty() ? Optional.of(choice.id()) : spare;
+        }
+      }
+    }
+    return spare;
+  }
+}

@@ -1,0 +1,91 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.WorkListEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds orders that have to give back what they took, or to take it again (invariant 31). Used by
+ * one thread.
+ */
+public final class ReservationAdjustments implements AutoCloseable {
+  /** While a member is silent, the list grows, and a look at it must stay cheap. */
+  private static final int ORDERS_AT_ONCE = 50;
+
+  private static final ListCursor FIRST = ListCursor.endOf(0);
+  private static final OrderQuery.FoundAdjustment NONE =
+      new OrderQuery.FoundAdjustment(null, false);
+
+  private final CommittedStateSource states;
+  private ListCursor position = FIRST;
+
+  public ReservationAdjustments(CommittedStateSource states) {
+    this.states = states;
+  }
+
+  /** Those that can be made now, among the next orders. After the last it begins anew. */
+  public List<AdjustReservation> next() {
+    ListRange range = new ListRange(IndexKeys.ofAdjustments(), position, Long.MAX_VALUE, false);
+    List<WorkListEntry> listed = states.newest(state -> state.listed(range, ORDERS_AT_ONCE));
+    position = listed.size() < ORDERS_AT_ONCE ? FIRST : listed.get(listed.size() - 1).place();
+    return listed.stream()
+        .map(listing -> states.newest(state -> find(listing.orderId(), state)))
+        .filter(OrderQuery.FoundAdjustment::isReady)
+        .map(OrderQuery.FoundAdjustment::adjustment)
+        .toList();
+  }
+
+  /** Whether any order is listed, even if it has to settle first. */
+  public boolean isAny() {
+    ListRange all = new ListRange(IndexKeys.ofAdjustments(), FIRST, Long.MAX_VALUE, false);
+    return !states.newest(state -> state.listed(all, 1)).isEmpty();
+  }
+
+  public static OrderQuery.FoundAdjustment find(String orderId, CommittedState state)
+      throws CommittedState.Outdated {
+    Optional<Reservation> reservation =
+        state.fact(OrderFacts.reservationKey(orderId), Reservation.class);
+    Optional<Found> found =
+        reservation.isEmpty() ? Optional.empty() : OrderReader.once(state).find(orderId);
+    if (found.isEmpty()) {
+      return NONE;
+    }
+    ReservationLevel has = reservation.get().reserved();
+    ReservationLevel right = found.get().progress().rightlyReserved();
+    if (right == has) {
+      return NONE;
+    }
+    Order order = found.get().order();
+    OrderStatus status = found.get().exactStatus();
+    boolean isInKitchen = !status.isFinal() && status != OrderStatus.OUT_FOR_DELIVERY;
+    long lastMillis = order.lastEventMillis();
+    AdjustReservation adjustment =
+        new AdjustReservation(
+            orderId, reservation.get().turn(), right, left(order), isInKitchen, lastMillis + 1);
+    // Until the order has settled, a kitchen beyond a split network may be cooking it.
+    boolean isGivingBack = right.compareTo(has) < 0;
+    return new OrderQuery.FoundAdjustment(adjustment, !isGivingBack || order.settled());
+  }
+
+  /** A dish that was taken off has run out, so only what is left of it can come back. */
+  private static SortedMap<String, Long> left(Order order) {
+    SortedMap<String, Long> left = new TreeMap<>();
+    if (order.wasShortened()) {
+      order.lines().forEach(line -> left.merge(line.itemId(), (long) line.quantity(), Long::sum));
+    }
+    return left;
+  }
+
+  @Override
+  public void close() {
+    states.close();
+  }
+}

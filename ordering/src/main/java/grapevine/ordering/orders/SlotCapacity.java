@@ -1,0 +1,36 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.orders.OrderFacts.QuartersFact;
+import java.util.Map;
+
+/**
+ * How many orders a restaurant still takes for each quarter of an hour.
+ *
+ * @param perQuarter null for no limit
+ * @param taken the orders that were counted, by the day's number
+ */
+public record SlotCapacity(Integer perQuarter, Map<Long, QuartersFact> taken) {
+  public static final SlotCapacity UNLIMITED = new SlotCapacity(null, Map.of());
+
+  public SlotCapacity {
+    taken = Map.copyOf(taken);
+  }
+
+  public boolean isLimited() {
+    return perQuarter != null;
+  }
+
+  /** Null for no limit. */
+  public Integer left(long quarter) {
+    if (perQuarter == null) {
+      return null;
+    }
+    QuartersFact day = taken.getOrDefault(QuarterHour.dayOf(quarter), QuartersFact.NONE);
+    return Math.max(0, perQuarter - day.taken(quarter));
+  }
+
+  public boolean isFull(long quarter) {
+    Integer left = left(quarter);
+    return left != null && left == 0;
+  }
+}

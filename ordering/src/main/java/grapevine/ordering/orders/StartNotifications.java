@@ -1,0 +1,24 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Operation;
+
+/**
+ * The customer of an open order has given a contact after placing it. From now on its events are
+ * announced. This is stored with the order's events, but is no part of its history.
+ *
+ * @param status what the customer has seen already, and is not told
+ */
+public record StartNotifications(String orderId, OrderStatus status, long atMillis) implements Operation {
+  public StartNotifications {
+    DerivedIds.requireOrderId(orderId);
+    Bounds.present("status", status);
+  }
+
+  /** It comes from the order's id, so an order has one such row, however often it is sent. */
+  public static Hash128 callIdOf(String orderId) {
+    return Hash128.ofText("grapevine/start-telling/1", orderId);
+  }
+}

@@ -1,0 +1,35 @@
+package grapevine.ordering.outbox;
+
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Counts the actions that a member runs, and says whether there is room for one more. */
+final class ActionConcurrencyLimit {
+  /**
+   * A receiver gets another place only while so many times more are free than it has. So slow
+   * receivers leave places for the first actions of many others.
+   */
+  private static final int SHARE = 4;
+
+  private final OutboxSettings settings;
+  private final Map<Task.Kind, Integer> ofKind = new EnumMap<>(Task.Kind.class);
+  private final Map<Integer, Integer> ofReceiver = new HashMap<>();
+
+  ActionConcurrencyLimit(OutboxSettings settings, Collection<ActionEntry> running) {
+    this.settings = settings;
+    running.forEach(this::add);
+  }
+
+  boolean isFreeFor(ActionEntry action) {
+    int free = settings.ofKindMax() - ofKind.getOrDefault(action.kind(), 0);
+    int has = ofReceiver.getOrDefault(action.receiver(), 0);
+    return has < settings.ofReceiverMax() && has * SHARE < free;
+  }
+
+  void add(ActionEntry action) {
+    ofKind.merge(action.kind(), 1, Integer::sum);
+    ofReceiver.merge(action.receiver(), 1, Integer::sum);
+  }
+}

@@ -1,0 +1,42 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.answer.CommittedStateSource;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The performers of one member. Whatever one of them does wrong is a failed attempt. */
+public record ActionPerformers(Map<Task.Kind, ActionPerformer> byKind) implements ActionPerformer {
+  private static final long PAUSE_MILLIS_FIRST = 1_000;
+  private static final int DOUBLINGS_MAX = 10;
+  private static final Logger LOG = LoggerFactory.getLogger(ActionPerformers.class);
+
+  public ActionPerformers {
+    byKind = Map.copyOf(byKind);
+  }
+
+  public Set<Task.Kind> kinds() {
+    return byKind.keySet();
+  }
+
+  @Override
+  public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
+    try {
+      Attempt attempt = byKind.get(action.task().kind()).perform(action, states, nowMillis);
+      Batch.requireStep(new EndAction(action.task().id(), action.turn(), attempt, nowMillis));
+      return attempt;
+    } catch (RuntimeException e) {
+      LOG.error("the action {} has failed, and is tried again later", action.task().id(), e);
+      return broken(action, nowMillis);
+    }
+  }
+
+  /** The attempt of a performer that has thrown. The exception might hold a secret. */
+  public static Attempt broken(Action action, long nowMillis) {
+    long pause = PAUSE_MILLIS_FIRST << Math.min(action.failures(), DOUBLINGS_MAX);
+    return Attempt.failed(
+        "The try has failed inside the cluster. See the log of " + action.takenBy() + ".",
+        nowMillis + pause);
+  }
+}

@@ -1,0 +1,27 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.protocol.VectorTimestamp;
+import java.util.Optional;
+
+/** A list of open work whose entries need a decision, which may want actions. */
+public interface OutboxTrigger {
+  /** One of {@link grapevine.ordering.IndexKeys}. The decision takes the entry off it. */
+  long list();
+
+  /**
+   * Empty if there is nothing to decide, or not yet.
+   *
+   * @param unsaved what this member has sent about the entry's order and not saved; null if nothing
+   */
+  Optional<Step> find(WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis)
+      throws CommittedState.Outdated;
+
+  /**
+   * @param operation it must get no row, and be harmless if several members propose it
+   * @param after the records that it follows from. It is proposed when two disks hold them (R22)
+   */
+  record Step(ForcedOperation operation, VectorTimestamp after) {}
+}

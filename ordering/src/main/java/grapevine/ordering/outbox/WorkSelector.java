@@ -1,0 +1,132 @@
+package grapevine.ordering.outbox;
+
+import grapevine.common.LruMaps;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.protocol.MemberId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The part of an {@link Outbox} that picks the listed entries whose turn is this member's. The
+ * first member by name takes all work, and the others take what it has left for too long. Sharing
+ * the work would make three small batches of each large one, and every process would have to load
+ * and compile the code of all performers.
+ */
+final class WorkSelector {
+  /** So many entries of each cause are read in one look. */
+  static final int OF_CAUSE_MAX = 128;
+
+  /** An entry that stays listed is read ever more rarely, down to this part of the first rate. */
+  private static final int SLOWER_MAX = 10;
+
+  private static final int REMEMBERED = 8_192;
+
+  private static final long UNANNOUNCED = IndexKeys.ofUnannounced();
+
+  private final MemberId me;
+  private final OutboxSettings settings;
+
+  /** Since when an entry of a cause is listed here, or since when an action's taker is gone. */
+  private final Map<WorkListEntry, Long> sinceMillis = LruMaps.map(REMEMBERED);
+
+  private final Map<WorkListEntry, Long> askedAtMillis = LruMaps.map(REMEMBERED);
+
+  WorkSelector(MemberId me, OutboxSettings settings) {
+    this.me = me;
+    this.settings = settings;
+  }
+
+  /**
+   * It picks the newest, so that old entries with nothing to decide keep no customer waiting.
+   *
+   * @param mayAdvance whether the cursor of an unannounced order has a use for its entry
+   */
+  List<WorkListEntry> causes(OutboxInput.Listed listed, Predicate<WorkListEntry> mayAdvance) {
+    long now = listed.nowMillis();
+    long wait = waitMillis(listed);
+    Map<Long, Integer> ofList = new HashMap<>();
+    Deque<WorkListEntry> mine = new ArrayDeque<>();
+    for (int i = listed.causes().size() - 1; i >= 0; i--) {
+      WorkListEntry entry = listed.causes().get(i);
+      long waited = waited(entry, now);
+      // An order stays listed until its cursor is saved, so the others give its member longer.
+      boolean hasCursor = entry.list() == UNANNOUNCED;
+      long patience = hasCursor ? 2 * settings.saveMillis() : 0;
+      if (ofList.getOrDefault(entry.list(), 0) < OF_CAUSE_MAX
+          && !isJustAsked(entry, now, waited)
+          && Math.max(0, waited - patience) >= wait
+          && (!hasCursor || mayAdvance.test(entry))) {
+        ofList.merge(entry.list(), 1, Integer::sum);
+        askedAtMillis.put(entry, now);
+        mine.addFirst(entry);
+      }
+    }
+    return List.copyOf(mine);
+  }
+
+  private boolean isJustAsked(WorkListEntry entry, long nowMillis, long waitedMillis) {
+    Long asked = askedAtMillis.get(entry);
+    long least = settings.askAgainMillis();
+    long pause = Math.max(least, Math.min(waitedMillis / SLOWER_MAX, SLOWER_MAX * least));
+    return asked != null && asked <= nowMillis && nowMillis < asked + pause;
+  }
+
+  /**
+   * @param mayTake false for kinds without a performer, and for actions that this member is at
+   * @param room gets the picked ones
+   */
+  List<ActionEntry> actions(OutboxInput.Listed listed, Predicate<ActionEntry> mayTake, ActionConcurrencyLimit room) {
+    List<ActionEntry> mine = new ArrayList<>();
+    for (ActionEntry entry : listed.taken()) {
+      if (mayTake.test(entry) && isToBeTakenOver(entry, listed) && room.isFreeFor(entry)) {
+        room.add(entry);
+        mine.add(entry);
+      }
+    }
+    long wait = waitMillis(listed);
+    for (ActionEntry entry : listed.wanted()) {
+      long waited = listed.nowMillis() - entry.dueAtMillis();
+      if (mayTake.test(entry) && room.isFreeFor(entry) && waited >= wait) {
+        room.add(entry);
+        mine.add(entry);
+      }
+    }
+    return mine;
+  }
+
+  private boolean isToBeTakenOver(ActionEntry entry, OutboxInput.Listed listed) {
+    long now = listed.nowMillis();
+    long overdue = now - entry.dueAtMillis();
+    if (entry.isTakenBy(me.name())) {
+      // This member is not at it, so it has restarted, or has heard of its win too late.
+      return waited(entry.listing(), now) >= settings.takeOverMillis();
+    }
+    if (listed.there().stream().anyMatch(member -> entry.isTakenBy(member.name()))) {
+      sinceMillis.remove(entry.listing());
+    } else {
+      overdue = Math.max(overdue, waited(entry.listing(), now) - settings.takeOverMillis());
+    }
+    return overdue >= 0 && overdue >= waitMillis(listed);
+  }
+
+  /** A clock that is set back begins the wait again. */
+  private long waited(WorkListEntry entry, long nowMillis) {
+    return nowMillis - sinceMillis.merge(entry, nowMillis, Math::min);
+  }
+
+  /** How many members have their turn before this one. */
+  long rank(OutboxInput.Listed listed) {
+    return listed.there().stream().filter(other -> other.name().compareTo(me.name()) < 0).count();
+  }
+
+  /** How long this member leaves work to those before it. */
+  private long waitMillis(OutboxInput.Listed listed) {
+    return rank(listed) * settings.graceMillis();
+  }
+}

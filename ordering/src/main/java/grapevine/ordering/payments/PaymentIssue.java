@@ -1,0 +1,108 @@
+package grapevine.ordering.payments;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Something about an order's money that people should know. It holds nothing of the customer.
+ *
+ * @param about the id of the refund or payment, or the state of the dispute; else null
+ * @param words what the provider has said; null if nothing
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PaymentIssue(Kind kind, String about, long pence, String words) {
+  /** The provider's words for a dispute that has cost the restaurant nothing. */
+  private static final Set<String> OVER = Set.of("won", "warning_closed", "prevented");
+
+  /** Who finds a case. */
+  enum Source {
+    BOOK,
+    PERFORMER,
+    COMPARISON,
+    /** The comparison finds it, and mends it by asking. So it needs no person. */
+    MENDED
+  }
+
+  public enum Kind {
+    /** A refund has failed. */
+    OWED(Source.BOOK),
+    /** A person's refund was not made. */
+    REFUND_STOPPED(Source.BOOK),
+    /** The food was cooked, but the money online was released or refunded. */
+    NOT_PAID(Source.BOOK),
+    /** The provider has taken money that the book has released. */
+    KEPT(Source.BOOK),
+    DISPUTE(Source.BOOK),
+    /** The calls for this order keep failing. */
+    FAILING(Source.PERFORMER),
+    /** The provider holds or has taken money, and the book has no payment for that order. */
+    PAYMENT_UNKNOWN(Source.COMPARISON),
+    /** The same, but the book has another one. */
+    SECOND_PAYMENT(Source.COMPARISON),
+    /** The book has a payment that the provider does not know. */
+    PAYMENT_MISSING(Source.COMPARISON),
+    /** The provider has made a refund that the restaurant has also repaid by hand. */
+    REFUNDED_TWICE(Source.COMPARISON),
+    PAYMENT_DIFFERED(Source.MENDED),
+    REFUND_DIFFERED(Source.MENDED),
+    DISPUTE_DIFFERED(Source.MENDED);
+
+    final Source source;
+
+    Kind(Source source) {
+      this.source = source;
+    }
+  }
+
+  static PaymentIssue failing(String words) {
+    return new PaymentIssue(Kind.FAILING, null, 0, words);
+  }
+
+  /** Unique in its order. If the sum changes, it is a new case. */
+  @JsonIgnore
+  public String id() {
+    return kind + "/" + Objects.toString(about, "") + "/" + pence;
+  }
+
+  /** The cases that follow from a book alone. */
+  static List<PaymentIssue> of(Payment book) {
+    String dispute = book.statement() == null ? null : book.statement().dispute();
+    String disputed = dispute == null || OVER.contains(dispute) ? null : dispute;
+    List<PaymentIssue> cases = new ArrayList<>();
+    for (Refund refund : book.refunds()) {
+      if (refund.state() == Refund.State.FAILED) {
+        cases.add(new PaymentIssue(Kind.OWED, refund.id(), refund.pence(), disputed));
+      } else if (refund.state() == Refund.State.STOPPED && !refund.isAutomatic()) {
+        cases.add(new PaymentIssue(Kind.REFUND_STOPPED, refund.id(), refund.pence(), null));
+      }
+    }
+    if (disputed != null) {
+      cases.add(new PaymentIssue(Kind.DISPUTE, disputed, book.takePence(), null));
+    }
+    ofDecision(book).ifPresent(cases::add);
+    return cases;
+  }
+
+  private static Optional<PaymentIssue> ofDecision(Payment book) {
+    if (book.decision() == null) {
+      return Optional.empty();
+    }
+    long surplus = book.coveredPence() - book.decision().duePence();
+    long kept = Math.min(surplus, book.refundablePence());
+    if (book.releases() && kept > 0) {
+      return Optional.of(new PaymentIssue(Kind.KEPT, null, kept, null));
+    }
+    if (book.decidedFor() == Payment.AT_DOOR && book.heldAtMillis() != null) {
+      // The kitchen may have seen the hold before it heard of the customer's choice.
+      return Optional.of(new PaymentIssue(Kind.NOT_PAID, null, book.checkout().pence(), null));
+    }
+    return surplus < 0
+        ? Optional.of(new PaymentIssue(Kind.NOT_PAID, null, -surplus, null))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,39 @@
+package grapevine.ordering.payments;
+
+import java.util.List;
+
+/**
+ * One page of what the provider lists for an account. It leaves out what is not this cluster's, so
+ * it can be empty although more follow.
+ *
+ * @param next what to ask for the next page with; null on the last
+ */
+public record ProviderListPage(List<Line> lines, String next) {
+  /** A page is one call of the provider, which looks at no more entries. */
+  public static final int LINES_MAX = 100;
+
+  public enum Kind {
+    PAYMENTS,
+    REFUNDS,
+    DISPUTES
+  }
+
+  /**
+   * A payment as it is now; for a refund or a dispute, the payment that it belongs to.
+   *
+   * @param pence what is held or taken, whatever was refunded since; 0 in the other stages
+   * @param refund null except in the list of refunds
+   * @param dispute as in {@link ProviderStatus}; null except in the list of disputes
+   */
+  public record Line(
+      String orderId,
+      String paymentId,
+      ProviderStatus.Stage stage,
+      long pence,
+      ProviderStatus.Refunded refund,
+      String dispute) {}
+
+  public ProviderListPage {
+    lines = List.copyOf(lines);
+  }
+}

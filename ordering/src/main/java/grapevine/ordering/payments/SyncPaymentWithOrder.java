@@ -1,0 +1,34 @@
+package grapevine.ordering.payments;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+
+/**
+ * Forced: the book of an online order is opened, or follows what has become of the order.
+ *
+ * @param before what the book had followed when this was made; null if there was no book. So a
+ *     member that lags behind changes nothing
+ * @param orderState as {@link Payment#decidedFor}
+ * @param duePence what the order is worth online; null while it is neither ready nor lost
+ */
+public record SyncPaymentWithOrder(
+    String restaurantId,
+    Checkout checkout,
+    Long before,
+    long orderState,
+    Long duePence,
+    long atMillis)
+    implements ForcedOperation {
+  public SyncPaymentWithOrder {
+    Bounds.present("checkout", checkout);
+    DerivedIds.requireOrderId(checkout.orderId());
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new PaymentRules(state).follow(this);
+  }
+}

@@ -1,0 +1,27 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.OperationType;
+import grapevine.ordering.state.OperationKind;
+import java.util.List;
+
+/** The operations of this feature. */
+public final class OpenDataOperations {
+  public static final List<OperationType> TYPES =
+      List.of(
+          OpenDataUpdate.AreaRequested.TYPE,
+          OpenDataUpdate.RatingsRequested.TYPE,
+          OpenDataUpdate.PostcodeRequested.TYPE,
+          OpenDataUpdate.AreaLoaded.TYPE,
+          OpenDataUpdate.RatingsLoaded.TYPE,
+          OpenDataUpdate.ProviderRateLimited.TYPE,
+          OpenDataUpdate.RestaurantFound.TYPE,
+          OpenDataUpdate.PostcodeResolved.TYPE);
+
+  public static final List<OperationKind> WANTED =
+      List.of(
+          OpenDataUpdate.AreaRequested.KIND,
+          OpenDataUpdate.PostcodeRequested.KIND,
+          OpenDataUpdate.RatingsRequested.KIND);
+
+  private OpenDataOperations() {}
+}

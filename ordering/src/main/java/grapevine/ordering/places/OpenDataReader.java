@@ -1,0 +1,82 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.OperationTypes;
+import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
+import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Reads the answers of providers from one committed state. */
+public record OpenDataReader(CommittedState committed) {
+  /** The most postcodes of one area that are read, to make suggestions. */
+  private static final int LISTED = 500;
+
+  Optional<AreaLoaded> area(Tile tile) throws CommittedState.Outdated {
+    return newest(AreaLoaded.class, tile.text(), area -> area.tile().equals(tile));
+  }
+
+  /** The last time when the agency was asked about a tile without the map. */
+  Optional<RatingsLoaded> ratings(Tile tile) throws CommittedState.Outdated {
+    return newest(RatingsLoaded.class, tile.text(), ratings -> ratings.tile().equals(tile));
+  }
+
+  /** Whether the ratings were fetched recently, alone or together with the map. */
+  boolean areRatingsFresh(Tile tile, long atMillis) throws CommittedState.Outdated {
+    Optional<RatingsLoaded> alone = ratings(tile);
+    return alone.filter(it -> areFresh(it.fetchedAtMillis(), atMillis)).isPresent()
+        || area(tile)
+            .filter(area -> area.sources().contains(Attribution.FSA.source()))
+            .filter(area -> areFresh(area.fetchedAtMillis(), atMillis))
+            .isPresent();
+  }
+
+  private static boolean areFresh(long fetchedAtMillis, long atMillis) {
+    return CacheLifetime.RATINGS.isFresh(fetchedAtMillis, atMillis);
+  }
+
+  public Optional<RestaurantFound> restaurant(String id) throws CommittedState.Outdated {
+    return newest(RestaurantFound.class, id, found -> found.restaurantId().equals(id));
+  }
+
+  public Optional<PostcodeResolved> postcode(Postcode postcode) throws CommittedState.Outdated {
+    return newest(
+        PostcodeResolved.class, postcode.text(), resolved -> resolved.postcode().equals(postcode));
+  }
+
+  Optional<ProviderRateLimited> silenced(String provider) throws CommittedState.Outdated {
+    return newest(
+        ProviderRateLimited.class, provider, silenced -> silenced.provider().equals(provider));
+  }
+
+  /** The postcodes of an area, such as DH, that were resolved last. */
+  List<PostcodeResolved> postcodes(String area) throws CommittedState.Outdated {
+    List<PostcodeResolved> resolved = new ArrayList<>();
+    for (OperationRow row :
+        committed.newest(
+            RowIndex.AUDIENCE,
+            OpenDataKeys.postcodesOf(area),
+            OpenDataUpdate.PostcodeResolved.KIND,
+            ListCursor.START,
+            LISTED)) {
+      row.as(PostcodeResolved.class).ifPresent(resolved::add);
+    }
+    return resolved;
+  }
+
+  private <T extends OpenDataUpdate> Optional<T> newest(
+      Class<T> type, String key, Predicate<T> isAsked) throws CommittedState.Outdated {
+    OperationKind kind = OperationTypes.of(type).kind();
+    return new LastWriteRegisters(committed).newest(type, kind.register(key), kind, isAsked);
+  }
+}

@@ -1,0 +1,67 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import java.util.Optional;
+
+/**
+ * Finds the position of a postcode. It takes the first of these that is known: the provider's
+ * answer, unless it is too old; the built-in position; the middle of the outcode's built-in
+ * postcodes. The result depends only on the arguments and the catalogue.
+ */
+public record PostcodeLocator(Catalogue catalogue) {
+  /**
+   * What is known now.
+   *
+   * @param isWanted whether a provider should be asked
+   * @param isDenied whether the provider says that there is no such postcode
+   */
+  public record Result(Optional<Place> place, boolean isWanted, boolean isDenied) {}
+
+  /**
+   * @param providers whether providers are asked, and whether built-in positions are used
+   */
+  public Result find(
+      Postcode postcode, Optional<PostcodeResolved> said, long atMillis, OpenDataMode providers) {
+    boolean isFresh = said.filter(fact -> isFresh(fact, atMillis)).isPresent();
+    boolean isWanted = providers.asksForPostcodes() && !isFresh && postcode.hasPlace();
+    Optional<Place> told =
+        said.filter(PostcodeResolved::hasPosition)
+            .filter(fact -> freshness(fact).isUsable(fact.fetchedAtMillis(), atMillis))
+            .map(fact -> told(fact, isWanted));
+    boolean isDenied = isFresh && !said.orElseThrow().known();
+    Optional<Place> place =
+        providers.showsBuiltIn() ? told.or(() -> builtIn(postcode, isDenied, isWanted)) : told;
+    return new Result(place, isWanted, isDenied);
+  }
+
+  private Optional<Place> builtIn(Postcode postcode, boolean isDenied, boolean isWanted) {
+    return catalogue
+        .position(postcode)
+        .map(at -> Place.builtIn(at, true, isWanted))
+        .or(() -> isDenied ? Optional.empty() : around(postcode, isWanted));
+  }
+
+  /** Whether the answer is so new that no provider needs to be asked. */
+  public static boolean isFresh(PostcodeResolved fact, long atMillis) {
+    return freshness(fact).isFresh(fact.fetchedAtMillis(), atMillis);
+  }
+
+  private Optional<Place> around(Postcode postcode, boolean isDegraded) {
+    return catalogue.middle(postcode.outcode()).map(at -> Place.builtIn(at, false, isDegraded));
+  }
+
+  private static Place told(PostcodeResolved fact, boolean isDegraded) {
+    return new Place(
+        new Position(fact.latitude(), fact.longitude()),
+        true,
+        fact.source(),
+        fact.fetchedAtMillis(),
+        isDegraded,
+        fact.retired());
+  }
+
+  private static CacheLifetime freshness(PostcodeResolved fact) {
+    return fact.known() ? CacheLifetime.POSTCODE : CacheLifetime.UNKNOWN_POSTCODE;
+  }
+}

@@ -1,0 +1,43 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.state.CommittedState;
+import java.util.concurrent.TimeUnit;
+
+/** Who is offered a restaurant's deliveries. Its own drivers always are. */
+public enum DriverPolicy {
+  /** All approved couriers, at once. */
+  PUBLIC,
+
+  /** Nobody else. */
+  OWN,
+
+  /** All approved couriers, if nobody has the delivery after a quarter of an hour. */
+  OWN_FIRST;
+
+  private static final long HEAD_START_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+  /**
+   * @param dueAtMillis when the order appears in the kitchen
+   */
+  public long publicAtMillis(long dueAtMillis) {
+    return switch (this) {
+      case PUBLIC -> Long.MIN_VALUE;
+      case OWN -> Long.MAX_VALUE;
+      case OWN_FIRST -> dueAtMillis + HEAD_START_MILLIS;
+    };
+  }
+
+  /** The choice of a restaurant. */
+  public static DriverPolicy of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
+    return LastWriteRegisters.remembered(
+            RestaurantEdit.SetDrivers.class,
+            RestaurantEdit.SetDrivers.KIND,
+            RestaurantEdit::restaurantId,
+            restaurantId,
+            facts)
+        .map(RestaurantEdit.SetDrivers::drivers)
+        .orElse(PUBLIC);
+  }
+}

@@ -1,0 +1,68 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.OpeningHours;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a restaurant is run: the built-in data with the owner's changes.
+ *
+ * @param dishes the built-in ones in the catalogue's order, then those added, the oldest first
+ * @param added how many dishes the owner has added
+ * @param pausedUntilMillis the end of the pause, which can be in the past; null if there is none
+ * @param profile null from a replica manager of feature level 1
+ * @param listed false while the restaurant is off the lists; else null, and not written
+ */
+public record RestaurantConfiguration(
+    String restaurantId,
+    List<ConfiguredDish> dishes,
+    int added,
+    OpeningHours hours,
+    Long pausedUntilMillis,
+    DeliveryTerms terms,
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        RestaurantProfile profile,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean listed) {
+  public RestaurantConfiguration {
+    dishes = List.copyOf(dishes);
+    listed = Boolean.FALSE.equals(listed) ? false : null;
+  }
+
+  /** The restaurant at this time: dishes that had run out can be back. */
+  public RestaurantConfiguration at(long atMillis) {
+    return new RestaurantConfiguration(
+        restaurantId,
+        dishes.stream().map(dish -> dish.at(atMillis)).toList(),
+        added,
+        hours,
+        pausedUntilMillis,
+        terms,
+        profile,
+        listed);
+  }
+
+  public Optional<ConfiguredDish> dish(String id) {
+    return dishes.stream().filter(dish -> dish.id().equals(id)).findFirst();
+  }
+
+  /**
+   * The dishes on the menu, by category. The categories are in the order in which dishes first name
+   * them.
+   */
+  public List<Menu.Category> categories() {
+    List<Menu.Category> categories = new ArrayList<>();
+    for (List<ConfiguredDish> all : MenuSorting.byHeading(dishes, ConfiguredDish::category).values()) {
+      List<ConfiguredDish> shown = all.stream().filter(ConfiguredDish::onMenu).toList();
+      if (!shown.isEmpty()) {
+        categories.add(
+            new Menu.Category(
+                shown.get(0).category(), shown.stream().map(ConfiguredDish::item).toList()));
+      }
+    }
+    return categories;
+  }
+}

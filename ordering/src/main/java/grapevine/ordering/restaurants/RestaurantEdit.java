@@ -1,0 +1,294 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An edit of a restaurant's menu, hours or terms. Each kind of edit has its own register, for one
+ * dish or for the whole restaurant. If a register is edited several times, the newest edit by
+ * (lamport, call id) counts. So concurrent edits of different registers all count. An edit of a
+ * dish that does not exist has no effect.
+ */
+public sealed interface RestaurantEdit extends Operation {
+
+  String restaurantId();
+
+  /**
+   * Opens a restaurant, or changes what it says of itself. A restaurant whose id {@link
+   * DerivedIds#restaurantId} has made exists from its first profile on.
+   */
+  record SetProfile(String restaurantId, RestaurantProfile profile, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(27, "profile");
+    static final OperationType TYPE =
+        new OperationType("set-profile", SetProfile.class)
+            .keyedBy(
+                KIND, IndexedFields::restaurantId, KIND::register, id -> RestaurantKeys.profiles());
+
+    public SetProfile {
+      requireRestaurant(restaurantId);
+      Bounds.present("profile", profile);
+    }
+
+    @Override
+    public int level() {
+      return profile.level();
+    }
+  }
+
+  /** Takes a restaurant off the lists, or puts it back. While it is off, it takes no orders. */
+  record SetListed(String restaurantId, boolean listed, long atMillis) implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(28, "listed");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-listed", SetListed.class, KIND)
+            .since(FeatureLevel.ABOVE_FIRST);
+
+    public SetListed {
+      requireRestaurant(restaurantId);
+    }
+  }
+
+  /**
+   * Replaces the whole menu, in this order. It contains every dish that was there, also those that
+   * are off the menu. A newer {@link EditDish} still counts for its dish, and so does a dish that
+   * somebody else added at the same time.
+   */
+  record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis) implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(29, "menu");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-menu", SetMenu.class, KIND)
+            .since(FeatureLevel.ABOVE_FIRST);
+
+    public SetMenu {
+      requireRestaurant(restaurantId);
+      dishes = Bounds.list("dishes", dishes, Bounds.MENU_DISHES);
+    }
+  }
+
+  /** A dish of {@link SetMenu}. */
+  record MenuDish(String itemId, DishDetails dish) {
+    public MenuDish {
+      Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+      Bounds.present("dish", dish);
+    }
+  }
+
+  /** The dish's id is derived from the call id, so a retry adds the same dish. */
+  record AddDish(String restaurantId, String itemId, DishDetails dish, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(20, "dish_added");
+    static final OperationType TYPE =
+        new OperationType("add-dish", AddDish.class, KIND, AddDish::index);
+
+    public AddDish {
+      requireDish(restaurantId, itemId);
+      Bounds.present("dish", dish);
+    }
+
+    @Override
+    public int level() {
+      return Math.max(
+          dish.level(), Bounds.levelOf(Bounds.NAME_CHARS, dish.name(), dish.category()));
+    }
+
+    /**
+     * The dish's id must be derived from this call id. Otherwise two updates could add the same
+     * dish.
+     */
+    private static Optional<IndexEntry> index(IndexedFields fields) {
+      String derived = DerivedIds.dishId(Hash128.of(fields.callId()));
+      return fields.restaurantId() != null && derived.equals(fields.itemId())
+          ? Optional.of(
+              new IndexEntry(
+                  KIND,
+                  RestaurantKeys.dish(fields.restaurantId(), fields.itemId()),
+                  RestaurantKeys.dishesOf(fields.restaurantId()),
+                  fields.lamport()))
+          : Optional.empty();
+    }
+  }
+
+  /** Replaces the details of a dish. It does not change whether the dish is in stock. */
+  record EditDish(String restaurantId, String itemId, DishDetails dish, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(21, "dish_edited");
+    static final OperationType TYPE =
+        RestaurantKeys.ofDish("edit-dish", EditDish.class, KIND, RestaurantKeys::dish);
+
+    public EditDish {
+      requireDish(restaurantId, itemId);
+      Bounds.present("dish", dish);
+    }
+
+    @Override
+    public int level() {
+      return Math.max(
+          dish.level(), Bounds.levelOf(Bounds.NAME_CHARS, dish.name(), dish.category()));
+    }
+  }
+
+  /**
+   * Switches a dish in or out of stock, until it is switched again.
+   *
+   * @param untilMillis when a dish that has run out is in stock again by itself; null, and then not
+   *     written, if it is switched by hand
+   */
+  record SetDishAvailability(
+      String restaurantId,
+      String itemId,
+      boolean inStock,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long untilMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(22, "dish_switched");
+    static final OperationType TYPE =
+        RestaurantKeys.ofDish("switch-dish", SetDishAvailability.class, KIND, RestaurantKeys::dishSwitch);
+
+    public SetDishAvailability {
+      requireDish(restaurantId, itemId);
+    }
+
+    @Override
+    public int level() {
+      return untilMillis == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
+    }
+  }
+
+  record SetHours(String restaurantId, OpeningHours hours, long atMillis) implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(23, "hours");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-hours", SetHours.class, KIND);
+
+    public SetHours {
+      requireRestaurant(restaurantId);
+      Bounds.present("hours", hours);
+    }
+
+    @Override
+    public int level() {
+      return hours.level();
+    }
+  }
+
+  /**
+   * Until this time the restaurant takes no orders, even during its opening hours.
+   *
+   * @param untilMillis null to end the pause
+   */
+  record SetPause(String restaurantId, Long untilMillis, long atMillis) implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(24, "pause");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-pause", SetPause.class, KIND);
+
+    public SetPause {
+      requireRestaurant(restaurantId);
+    }
+  }
+
+  /**
+   * Sets the minimum order and the delivery fees. The delivery radius stays the same.
+   *
+   * @param zones empty, and then not written, if the distance does not matter
+   */
+  record SetTerms(
+      String restaurantId,
+      long minimumOrderPence,
+      List<DeliveryTerms.Band> bands,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeliveryTerms.Zone> zones)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(25, "terms");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-terms", SetTerms.class, KIND);
+
+    public SetTerms {
+      requireRestaurant(restaurantId);
+      Bounds.pence("minimumOrderPence", minimumOrderPence);
+      bands = Bounds.list("bands", bands, Bounds.FEE_BANDS);
+      if (bands.isEmpty()) {
+        throw new IllegalArgumentException("bands is required");
+      }
+      zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
+    }
+
+    /** Terms that do not depend on the distance. */
+    public SetTerms(
+        String restaurantId,
+        long minimumOrderPence,
+        List<DeliveryTerms.Band> bands,
+        long atMillis) {
+      this(restaurantId, minimumOrderPence, bands, atMillis, List.of());
+    }
+
+    @Override
+    public int level() {
+      return zones.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
+    }
+  }
+
+  /** Chooses who is offered the deliveries that are ordered from now on. */
+  record SetDrivers(String restaurantId, DriverPolicy drivers, long atMillis) implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(40, "drivers");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-drivers", SetDrivers.class, KIND)
+            .since(FeatureLevel.SIXTH);
+
+    public SetDrivers {
+      requireRestaurant(restaurantId);
+      Bounds.present("drivers", drivers);
+    }
+  }
+
+  /** States how customers can pay. One way is at the door, for when the provider is away. */
+  record SetPaymentMethods(String restaurantId, List<PaymentMethod> methods, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(41, "payment_methods");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-payment-methods", SetPaymentMethods.class, KIND)
+            .since(FeatureLevel.SIXTH);
+
+    public SetPaymentMethods {
+      requireRestaurant(restaurantId);
+      methods = PaymentTerms.stated(methods);
+    }
+  }
+
+  /**
+   * An operator names the Stripe account to which a restaurant's orders are paid.
+   *
+   * @param account null to take it away
+   */
+  record SetStripeAccount(String restaurantId, String account, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(42, "stripe_account");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-stripe-account", SetStripeAccount.class, KIND)
+            .since(FeatureLevel.SIXTH);
+
+    public SetStripeAccount {
+      requireRestaurant(restaurantId);
+      Bounds.optional("account", account, Bounds.ID_CHARS);
+    }
+  }
+
+  private static void requireRestaurant(String restaurantId) {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+  }
+
+  private static void requireDish(String restaurantId, String itemId) {
+    requireRestaurant(restaurantId);
+    Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+  }
+}

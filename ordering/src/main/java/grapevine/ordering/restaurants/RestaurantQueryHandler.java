@@ -1,0 +1,188 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.catalogue.CatalogueQueries.ListMetadata;
+import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.PlaceReader;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.restaurants.RestaurantReader.ConfiguredRestaurant;
+import grapevine.ordering.restaurants.StockFacts.StockFact;
+import grapevine.ordering.reviews.ReviewReader;
+import grapevine.ordering.state.CommittedState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Answers queries about restaurants, as their owners run them now, from one committed state. */
+public record RestaurantQueryHandler(
+    RestaurantReader kitchens,
+    ReviewReader reviews,
+    FavouriteReader favourites,
+    FactReader facts,
+    CatalogueQueries catalogue,
+    PlaceReader places) {
+  public Answer answer(RestaurantQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof RestaurantQuery.FindRestaurants find) {
+      return search(find);
+    }
+    if (query instanceof RestaurantQuery.GetRestaurant get) {
+      return restaurant(get);
+    }
+    if (query instanceof RestaurantQuery.GetMenu get) {
+      return menu(get);
+    }
+    if (query instanceof RestaurantQuery.GetKitchen get) {
+      return kitchen(get);
+    }
+    if (query instanceof RestaurantQuery.GetVat get) {
+      return new RestaurantQuery.FoundVat(Vat.of(get.restaurantId(), facts));
+    }
+    if (query instanceof RestaurantQuery.GetStock get) {
+      return facts.stock(get.restaurantId(), get.itemIds());
+    }
+    if (query instanceof RestaurantQuery.GetDrivers get) {
+      return new RestaurantQuery.FoundDrivers(
+          get.restaurantId(), DriverPolicy.of(get.restaurantId(), facts));
+    }
+    return listed((RestaurantQuery.ListFavourites) query);
+  }
+
+  /**
+   * Lists real restaurants if the area is loaded. Otherwise it lists those of the catalogue, if
+   * this replica manager shows them.
+   */
+  private Answer search(RestaurantQuery.FindRestaurants find) throws CommittedState.Outdated {
+    PlaceReader.Found where = places.find(find.postcode(), find.atMillis());
+    if (where.place().isEmpty()) {
+      return byDistrict(find, where);
+    }
+    Place place = where.place().get();
+    PlaceReader.Area area = places.area(place, find.atMillis());
+    boolean isDegraded = place.isDegraded() || area.isDegraded();
+    // By id, because a restaurant of the area or the catalogue can have a profile, too.
+    Map<String, RestaurantSearchEntry> candidates = new HashMap<>();
+    for (RestaurantSearchEntry card :
+        area.loaded().isPresent() ? real(area.loaded().get()) : standIns(find.postcode(), place)) {
+      candidates.put(card.id(), card);
+    }
+    for (String id : kitchens.profiled(Neighbourhood.of(find.postcode(), place.position()))) {
+      if (!candidates.containsKey(id)) {
+        kitchens.card(id).ifPresent(card -> candidates.put(id, card));
+      }
+    }
+    List<String> sources = new ArrayList<>(List.of(place.source()));
+    if (area.loaded().isPresent()) {
+      sources.addAll(places.sources(area.loaded().get()));
+    }
+    ListMetadata shown = new ListMetadata(isDegraded, Attribution.of(sources));
+    return where
+        .and(area.wants())
+        .awaiting(
+            catalogue.answer(find, where.place(), candidates.values(), reviews::rating, shown));
+  }
+
+  /**
+   * Lists those that serve the postcode's district, whatever a provider says. Only if there are
+   * none does it matter that the postcode is denied, or that the map needs its position.
+   */
+  private Answer byDistrict(RestaurantQuery.FindRestaurants find, PlaceReader.Found where)
+      throws CommittedState.Outdated {
+    List<RestaurantSearchEntry> serving = new ArrayList<>();
+    for (String id : kitchens.profiled(new Neighbourhood(find.postcode().outcode(), null))) {
+      kitchens.card(id).filter(card -> card.restaurant().isListed()).ifPresent(serving::add);
+    }
+    boolean isMapAwaited = places.asksTheMap() && !where.wants().isEmpty();
+    if (serving.isEmpty() && (isMapAwaited || where.isDenied() || !find.postcode().hasPlace())) {
+      return where.unknown();
+    }
+    ListMetadata shown = new ListMetadata(!where.wants().isEmpty(), List.of());
+    return where.awaiting(
+        catalogue.answer(find, Optional.empty(), serving, reviews::rating, shown));
+  }
+
+  private List<RestaurantSearchEntry> real(AreaLoaded area) throws CommittedState.Outdated {
+    List<RestaurantSearchEntry> real = new ArrayList<>();
+    for (String id : area.restaurantIds()) {
+      kitchens.card(id).filter(RestaurantSearchEntry::hasMenu).ifPresent(real::add);
+    }
+    return real;
+  }
+
+  /**
+   * The restaurants to show while no real ones are known: those of the catalogue that are near. If
+   * there are none, restaurants are made up for the postcode.
+   */
+  private List<RestaurantSearchEntry> standIns(Postcode postcode, Place place)
+      throws CommittedState.Outdated {
+    List<RestaurantSearchEntry> cards = new ArrayList<>();
+    if (!places.showsBuiltIn()) {
+      return cards;
+    }
+    for (Restaurant near : catalogue.near(place)) {
+      kitchens.card(near.id()).ifPresent(cards::add);
+    }
+    if (cards.isEmpty() && place.isExact()) {
+      for (Restaurant placed : catalogue.catalogue().placedAt(postcode, place.position())) {
+        cards.add(kitchens.card(kitchens.read(placed)));
+      }
+    }
+    return cards;
+  }
+
+  private Answer menu(RestaurantQuery.GetMenu get) throws CommittedState.Outdated {
+    Optional<ConfiguredRestaurant> run = kitchens.find(get.restaurantId());
+    if (run.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    StockFact stock = facts.stockOf(get.restaurantId());
+    return new RestaurantQuery.FoundMenu(
+        stock.applyTo(run.get().restaurant().menu().at(get.atMillis())));
+  }
+
+  private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {
+    Optional<ConfiguredRestaurant> run = kitchens.find(get.restaurantId());
+    return run.isEmpty()
+        ? CatalogueQueries.restaurantUnknown()
+        : new RestaurantQuery.FoundRestaurant(
+            summary(run.get(), get.atMillis()),
+            run.get().restaurant().shownProfile(),
+            run.get().restaurant().hours(),
+            PaymentTerms.of(get.restaurantId(), facts),
+            run.get().restaurant().terms().zones().stream().anyMatch(it -> it.extraFeePence() > 0));
+  }
+
+  private RestaurantSummary summary(ConfiguredRestaurant run, long atMillis) throws CommittedState.Outdated {
+    Restaurant restaurant = run.restaurant();
+    return RestaurantSearch.summary(
+        restaurant, reviews.rating(restaurant.id()), null, atMillis, false);
+  }
+
+  private Answer kitchen(RestaurantQuery.GetKitchen get) throws CommittedState.Outdated {
+    Optional<ConfiguredRestaurant> run = kitchens.find(get.restaurantId());
+    if (run.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    return facts.permits(get.viewer(), Permission.COOK, get.restaurantId())
+        ? new RestaurantQuery.FoundKitchen(run.get().kitchen())
+        : Permission.COOK.refusal();
+  }
+
+  private Answer listed(RestaurantQuery.ListFavourites list) throws CommittedState.Outdated {
+    List<RestaurantSummary> items = new ArrayList<>();
+    for (String id : favourites.of(list.customerId(), list.loggedIn() != null)) {
+      Optional<ConfiguredRestaurant> run = kitchens.find(id);
+      if (run.isPresent()) {
+        items.add(summary(run.get(), list.atMillis()));
+      }
+    }
+    return new RestaurantQuery.FoundRestaurants(
+        new RestaurantPage(items, null, false, List.of(), null));
+  }
+}

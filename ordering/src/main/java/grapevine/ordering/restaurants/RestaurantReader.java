@@ -1,0 +1,228 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.OperationTypes;
+import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.answer.QueryCaches;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.OpenDataReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.text.Lexicon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads restaurants from one committed state, as their owners run them now: the built-in data with
+ * the owners' changes. For a real restaurant, data from providers replaces the built-in data.
+ */
+public final class RestaurantReader {
+  private final CommittedState committed;
+  private final QueryCaches memory;
+  private final Catalogue catalogue;
+  private final LastWriteRegisters registers;
+  private final OpenDataReader provided;
+
+  public RestaurantReader(CommittedState committed, QueryCaches memory, Catalogue catalogue) {
+    this.committed = committed;
+    this.memory = memory;
+    this.catalogue = catalogue;
+    this.registers = new LastWriteRegisters(committed);
+    this.provided = new OpenDataReader(committed);
+  }
+
+  /**
+   * A restaurant, and the owner's view of it.
+   *
+   * @param edited empty while nobody has edited it
+   */
+  public record ConfiguredRestaurant(Restaurant restaurant, Optional<RestaurantConfiguration> edited) {
+    public RestaurantConfiguration kitchen() {
+      return edited.orElseGet(restaurant::kitchen);
+    }
+  }
+
+  /**
+   * The ids of the restaurants with a profile that may deliver to a place, and perhaps of others.
+   */
+  List<String> profiled(Neighbourhood where) throws CommittedState.Outdated {
+    return memory.nearby(
+        where,
+        committed,
+        () -> {
+          // Only profiles say where a restaurant delivers, so a new menu must not drop this list.
+          RestaurantReader cards = new RestaurantReader(committed.unrecorded(), memory, catalogue);
+          List<String> nearby = new ArrayList<>();
+          for (String id : memory.profiled().ids(committed)) {
+            // One without a card can get it from a provider, without a new profile.
+            if (cards.card(id).map(card -> where.mayBeReachedBy(card.restaurant())).orElse(true)) {
+              nearby.add(id);
+            }
+          }
+          return nearby;
+        });
+  }
+
+  /** Empty if there is no such restaurant, even if there are edits for its id. */
+  public Optional<ConfiguredRestaurant> find(String restaurantId) throws CommittedState.Outdated {
+    return isPlaced(restaurantId)
+        ? readPlaced(restaurantId)
+        : memory.run(restaurantId, committed, () -> read(restaurantId));
+  }
+
+  /** The same without the menu, which makes it quick for thousands of restaurants. */
+  public Optional<RestaurantSearchEntry> card(String restaurantId) throws CommittedState.Outdated {
+    return isPlaced(restaurantId)
+        ? readPlaced(restaurantId).map(this::card)
+        : memory.card(restaurantId, committed, catalogue, () -> read(restaurantId));
+  }
+
+  /** Reads a card before anybody asks for it. Returns false if there is none to read. */
+  public boolean readAhead() throws CommittedState.Outdated {
+    Optional<String> next = memory.nextUnread(committed);
+    if (next.isPresent()) {
+      card(next.get());
+    }
+    return next.isPresent();
+  }
+
+  /** The card of a restaurant that was made up for a postcode. */
+  public RestaurantSearchEntry card(ConfiguredRestaurant placed) {
+    return RestaurantSearchEntry.of(placed.restaurant(), catalogue, new Lexicon());
+  }
+
+  /**
+   * Whether the restaurant was made up for a postcode. It is not remembered, because a provider can
+   * report a new position for the postcode.
+   */
+  private boolean isPlaced(String restaurantId) {
+    return !DerivedIds.isOwnRestaurant(restaurantId)
+        && catalogue.restaurant(restaurantId).isEmpty()
+        && !RestaurantFound.isId(restaurantId);
+  }
+
+  private Optional<ConfiguredRestaurant> read(String restaurantId) throws CommittedState.Outdated {
+    Optional<Restaurant> builtIn = catalogue.restaurant(restaurantId);
+    if (builtIn.isPresent()) {
+      return Optional.of(read(builtIn.get()));
+    }
+    return DerivedIds.isOwnRestaurant(restaurantId)
+        ? readOpened(restaurantId)
+        : readReal(restaurantId);
+  }
+
+  private Optional<ConfiguredRestaurant> readOpened(String restaurantId) throws CommittedState.Outdated {
+    Optional<RestaurantProfile> profile = profile(restaurantId);
+    return profile.isEmpty()
+        ? Optional.empty()
+        : Optional.of(read(Restaurant.opened(restaurantId, profile.get())));
+  }
+
+  private Optional<ConfiguredRestaurant> readPlaced(String restaurantId) throws CommittedState.Outdated {
+    Optional<Postcode> postcode = Catalogue.placeOf(restaurantId);
+    if (postcode.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Position> position =
+        provided
+            .postcode(postcode.get())
+            .filter(PostcodeResolved::hasPosition)
+            .map(fact -> new Position(fact.latitude(), fact.longitude()));
+    if (position.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Restaurant> placed = catalogue.placedAt(postcode.get(), position.get(), restaurantId);
+    return placed.isEmpty() ? Optional.empty() : Optional.of(read(placed.get()));
+  }
+
+  private Optional<ConfiguredRestaurant> readReal(String restaurantId) throws CommittedState.Outdated {
+    Optional<RestaurantFound> found = provided.restaurant(restaurantId);
+    return found.isEmpty()
+        ? Optional.empty()
+        : Optional.of(read(catalogue.restaurantOf(found.get())));
+  }
+
+  /** Reads the owner's changes. */
+  ConfiguredRestaurant read(Restaurant builtIn) throws CommittedState.Outdated {
+    String id = builtIn.id();
+    Optional<RestaurantProfile> profile = profile(id);
+    Restaurant named = profile.isPresent() ? builtIn.called(profile.get()) : builtIn;
+    boolean isEdited =
+        committed.isAny(RowIndex.AUDIENCE, RestaurantKeys.editsOf(id))
+            || committed.isAny(RowIndex.AUDIENCE, RestaurantKeys.dishesOf(id));
+    if (!isEdited) {
+      return new ConfiguredRestaurant(named, Optional.empty());
+    }
+    RestaurantConfiguration before = named.kitchen();
+    DishReader.Dishes dishes = new DishReader(committed, registers, id).read(before.dishes());
+    RestaurantConfiguration kitchen =
+        new RestaurantConfiguration(
+            id,
+            dishes.all(),
+            dishes.added(),
+            hours(id, before.hours()),
+            pause(id),
+            terms(id, before.terms()),
+            before.profile(),
+            isListed(id));
+    boolean isDemo = named.menu().demo() && !dishes.isOwnMenu();
+    return new ConfiguredRestaurant(named.runAs(kitchen, isDemo), Optional.of(kitchen));
+  }
+
+  private Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {
+    long register = RestaurantEdit.SetProfile.KIND.register(restaurantId);
+    return committed.isAny(RowIndex.SUBJECT, register)
+        ? ofRestaurant(RestaurantEdit.SetProfile.class, restaurantId)
+            .map(RestaurantEdit.SetProfile::profile)
+        : Optional.empty();
+  }
+
+  private boolean isListed(String restaurantId) throws CommittedState.Outdated {
+    return ofRestaurant(RestaurantEdit.SetListed.class, restaurantId)
+        .map(RestaurantEdit.SetListed::listed)
+        .orElse(true);
+  }
+
+  private OpeningHours hours(String restaurantId, OpeningHours builtIn)
+      throws CommittedState.Outdated {
+    return ofRestaurant(RestaurantEdit.SetHours.class, restaurantId)
+        .map(RestaurantEdit.SetHours::hours)
+        .orElse(builtIn);
+  }
+
+  private Long pause(String restaurantId) throws CommittedState.Outdated {
+    return ofRestaurant(RestaurantEdit.SetPause.class, restaurantId)
+        .map(RestaurantEdit.SetPause::untilMillis)
+        .orElse(null);
+  }
+
+  private DeliveryTerms terms(String restaurantId, DeliveryTerms builtIn)
+      throws CommittedState.Outdated {
+    return ofRestaurant(RestaurantEdit.SetTerms.class, restaurantId)
+        .map(
+            facts ->
+                new DeliveryTerms(
+                    facts.minimumOrderPence(),
+                    facts.bands(),
+                    builtIn.radiusMetres(),
+                    facts.zones()))
+        .orElse(builtIn);
+  }
+
+  private <T extends RestaurantEdit> Optional<T> ofRestaurant(Class<T> type, String restaurantId)
+      throws CommittedState.Outdated {
+    OperationKind kind = OperationTypes.of(type).kind();
+    return registers.newest(
+        type,
+        kind.register(restaurantId),
+        kind,
+        facts -> facts.restaurantId().equals(restaurantId));
+  }
+}

@@ -1,0 +1,54 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.text.IndexedWords;
+import grapevine.ordering.text.Lexicon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What lists and searches need of a restaurant. Of its dishes only the words are kept, so that the
+ * cards of a whole city fit into memory.
+ *
+ * @param restaurant without its dishes
+ * @param hasMenu whether there is anything to eat: a place from the map can be without a menu
+ * @param kinds its cuisines, as {@link Catalogue#soughtCuisine} names them
+ * @param words its name and cuisines, and below them its menu's headings, and its dishes with their
+ *     diets
+ */
+public record RestaurantSearchEntry(
+    Restaurant restaurant, boolean hasMenu, Set<String> kinds, IndexedWords words) {
+  public static RestaurantSearchEntry of(Restaurant restaurant, Catalogue catalogue, Lexicon lexicon) {
+    List<String> dishes = new ArrayList<>();
+    for (Menu.Category category : restaurant.menu().categories()) {
+      dishes.add(category.name());
+      category.items().forEach(item -> dishes.add(withDiets(item)));
+    }
+    String heading = restaurant.name() + " " + String.join(" ", restaurant.cuisines());
+    return new RestaurantSearchEntry(
+        restaurant.withoutMenu(),
+        restaurant.hasMenu(),
+        restaurant.cuisines().stream()
+            .map(catalogue::soughtCuisine)
+            .collect(Collectors.toUnmodifiableSet()),
+        IndexedWords.of(lexicon, heading, dishes));
+  }
+
+  /** What vegans eat suits vegetarians, too. */
+  private static String withDiets(Menu.Item item) {
+    String implied =
+        item.diet().contains("vegan") && !item.diet().contains("vegetarian") ? " vegetarian" : "";
+    return item.name() + " " + String.join(" ", item.diet()) + implied;
+  }
+
+  public String id() {
+    return restaurant.id();
+  }
+
+  /** The same card with the words in another lexicon. */
+  public RestaurantSearchEntry in(Lexicon lexicon) {
+    return new RestaurantSearchEntry(restaurant, hasMenu, kinds, words.in(lexicon));
+  }
+}

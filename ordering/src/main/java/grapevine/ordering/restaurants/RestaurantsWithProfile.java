@@ -1,0 +1,63 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The ids of all restaurants that have a profile: those that were opened here, and others whose
+ * owners say where they are. They are read from the tables once. After that the writer reports each
+ * new row before it publishes a view with it. So no id of any view is missing, but some can be
+ * newer than the view.
+ */
+public final class RestaurantsWithProfile {
+  private static final int PAGE_ROWS = 1_000;
+
+  private final Set<String> ids = ConcurrentHashMap.newKeySet();
+  private boolean isRead;
+
+  /** Returns the id of the restaurant; empty if the row is damaged or strange. */
+  public Optional<String> add(OperationRow row) {
+    Optional<String> id =
+        row.as(RestaurantEdit.SetProfile.class).map(RestaurantEdit.SetProfile::restaurantId);
+    id.ifPresent(ids::add);
+    return id;
+  }
+
+  public Collection<String> ids(CommittedState committed) throws CommittedState.Outdated {
+    readOnce(committed.unrecorded());
+    committed.dependOn(RestaurantKeys.profiles());
+    return Collections.unmodifiableSet(ids);
+  }
+
+  /** Whether {@link #ids} has been called. */
+  public synchronized boolean isRead() {
+    return isRead;
+  }
+
+  private synchronized void readOnce(CommittedState committed) throws CommittedState.Outdated {
+    ListCursor after = ListCursor.START;
+    while (!isRead) {
+      List<OperationRow> rows =
+          committed.newest(
+              RowIndex.AUDIENCE,
+              RestaurantKeys.profiles(),
+              RestaurantEdit.SetProfile.KIND,
+              after,
+              PAGE_ROWS);
+      rows.forEach(this::add);
+      if (rows.size() < PAGE_ROWS) {
+        isRead = true;
+      } else {
+        after = ListCursor.at(rows.get(rows.size() - 1));
+      }
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package grapevine.ordering.state;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import grapevine.common.Caches;
+import grapevine.protocol.CallId;
+import java.util.Optional;
+
+/**
+ * The newest rows of the facts that decisions have used last. The next decision and the outbox
+ * mostly need the same ones, and under load {@link RecentRows} keeps a row for only a second. The
+ * core's thread writes, and any thread reads.
+ */
+final class FactCache {
+  private static final int BYTES_MAX = 8 << 20;
+  private static final int ENTRY_BYTES = 300;
+
+  private final Cache<CallId, OperationRow> rows =
+      Caches.ofWeight(BYTES_MAX, row -> ENTRY_BYTES + row.body().length());
+
+  /**
+   * Passes over other rows than facts, unless they replace one.
+   *
+   * @param row the newest of its call id
+   */
+  void keep(OperationRow row) {
+    if (row.indexEntry().kind() == OperationKind.FACT || rows.asMap().containsKey(row.callId())) {
+      rows.put(row.callId(), row);
+    }
+  }
+
+  /** Empty if the row is not kept here, or has changed after this sequence number. */
+  Optional<OperationRow> find(CallId callId, long upTo) {
+    return Optional.ofNullable(rows.getIfPresent(callId)).filter(row -> row.sequence() <= upTo);
+  }
+}

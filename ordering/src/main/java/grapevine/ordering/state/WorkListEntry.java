@@ -1,0 +1,34 @@
+package grapevine.ordering.state;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.places.Position;
+import grapevine.protocol.CallId;
+
+/**
+ * An open order in one list of open work, such as its kitchen's or its courier's. A {@link
+ * WorkListFact} stands there in the same way, under the call id of its row.
+ *
+ * @param list one of {@link grapevine.ordering.IndexKeys}
+ * @param place what the list is sorted by: a time, and the call id of the order
+ * @param version changes whenever the order does, and is the same at every replica manager
+ * @param pickUp where the order is picked up; only in the lists of cells and districts, and null if
+ *     not known
+ */
+public record WorkListEntry(long list, ListCursor place, long version, Position pickUp) {
+  public CallId order() {
+    return place.callId();
+  }
+
+  public long atMillis() {
+    return place.atMillis();
+  }
+
+  public String orderId() {
+    return DerivedIds.orderId(Hash128.of(order()));
+  }
+
+  boolean hasPlaceOf(WorkListEntry other) {
+    return list == other.list && place.equals(other.place);
+  }
+}

@@ -1,0 +1,183 @@
+package grapevine.ordering.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The cash book of some orders, whatever has become of them. It can be matched to the provider's
+ * account and to the till.
+ *
+ * @param ways what was charged or collected, before any refund
+ * @param toCardsPence refunds that the provider has made
+ * @param byHandPence what the restaurant has given back itself
+ * @param leftPence what came in, less those two
+ * @param underWayPence refunds that the provider has yet to make
+ * @param owedPence refunds that have failed
+ * @param overpaidPence as in {@link Order#overpaidPence}
+ * @param unpaidPence as in {@link Order#unpaidPence}
+ * @param drivers those who have collected money, in the order of their ids
+ */
+public record CashReport(
+    List<MethodTotal> ways,
+    long toCardsPence,
+    long byHandPence,
+    long leftPence,
+    long underWayPence,
+    long owedPence,
+    long overpaidPence,
+    long unpaidPence,
+    List<Driver> drivers) {
+  /** Any further drivers share the entry without an id. */
+  public static final int DRIVERS_MAX = 1_000;
+
+  public static final CashReport NONE = new Sum().money();
+
+  public CashReport {
+    ways = List.copyOf(ways);
+    drivers = List.copyOf(drivers);
+  }
+
+  /** An order that was paid in two ways counts for both. */
+  public record MethodTotal(ReportedPaymentMethod way, int orders, long totalPence) {}
+
+  /**
+   * What somebody has collected at doors: whole totals, with tips and fees.
+   *
+   * @param id of the account; null for deliveries whose driver is not known
+   * @param name null in the same case
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Driver(
+      String id, String name, int orders, long cashPence, long cardPence, long notStatedPence) {
+    Driver called(String newName) {
+      return new Driver(id, newName, orders, cashPence, cardPence, notStatedPence);
+    }
+
+    private Driver plus(Driver other) {
+      return new Driver(
+          id,
+          name,
+          orders + other.orders,
+          cashPence + other.cashPence,
+          cardPence + other.cardPence,
+          notStatedPence + other.notStatedPence);
+    }
+  }
+
+  public static CashReport of(Order order) {
+    Sum sum = new Sum();
+    sum.add(order);
+    return sum.money();
+  }
+
+  /** What came in by this way. */
+  public long pence(ReportedPaymentMethod way) {
+    return ways.stream().filter(part -> part.way == way).mapToLong(MethodTotal::totalPence).sum();
+  }
+
+  CashReport with(List<Driver> named) {
+    return new CashReport(
+        ways,
+        toCardsPence,
+        byHandPence,
+        leftPence,
+        underWayPence,
+        owedPence,
+        overpaidPence,
+        unpaidPence,
+        named);
+  }
+
+  /** Adds up orders, or the money of several days. Used by one thread. */
+  static final class Sum {
+    private static final String NOBODY = "";
+
+    private final Map<ReportedPaymentMethod, MethodTotal> ways = new EnumMap<>(ReportedPaymentMethod.class);
+    private final Map<String, Driver> drivers = new TreeMap<>();
+    private long toCardsPence;
+    private long byHandPence;
+    private long underWayPence;
+    private long owedPence;
+    private long overpaidPence;
+    private long unpaidPence;
+
+    void add(Order order) {
+      ReportedPaymentMethod.paidFor(order).forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
+      if (order.payment() != null) {
+        order.payment().refunds().forEach(this::count);
+      }
+      overpaidPence += order.overpaidPence();
+      unpaidPence += order.unpaidPence();
+      // A later correction of the order takes nothing out of the driver's pocket.
+      long pence = order.collectedPence();
+      if (order.service() == FulfilmentType.DELIVERY && pence > 0) {
+        ReportedPaymentMethod way = ReportedPaymentMethod.atDoor(order);
+        count(
+            new Driver(
+                order.courier(),
+                null,
+                1,
+                way == ReportedPaymentMethod.CASH ? pence : 0,
+                way == ReportedPaymentMethod.CARD_AT_DOOR ? pence : 0,
+                way == ReportedPaymentMethod.AT_DOOR ? pence : 0));
+      }
+    }
+
+    void add(CashReport other) {
+      toCardsPence += other.toCardsPence;
+      byHandPence += other.byHandPence;
+      underWayPence += other.underWayPence;
+      unpaidPence += other.unpaidPence;
+      owedPence += other.owedPence;
+      overpaidPence += other.overpaidPence;
+      other.ways.forEach(this::count);
+      other.drivers.forEach(this::count);
+    }
+
+    private void count(OrderPayment.Refunded refund) {
+      switch (refund.state()) {
+        case DONE -> toCardsPence += refund.pence();
+        case BY_HAND -> byHandPence += refund.pence();
+        case WANTED, PENDING -> underWayPence += refund.pence();
+        case FAILED -> owedPence += refund.pence();
+        case STOPPED -> {}
+      }
+    }
+
+    private void count(MethodTotal part) {
+      ways.merge(
+          part.way,
+          part,
+          (a, b) -> new MethodTotal(a.way, a.orders + b.orders, a.totalPence + b.totalPence));
+    }
+
+    private void count(Driver driver) {
+      if (driver.id != null && (drivers.containsKey(driver.id) || drivers.size() < DRIVERS_MAX)) {
+        drivers.merge(driver.id, driver, Driver::plus);
+      } else {
+        drivers.put(
+            NOBODY, drivers.getOrDefault(NOBODY, new Driver(null, null, 0, 0, 0, 0)).plus(driver));
+      }
+    }
+
+    CashReport money() {
+      long inPence = ways.values().stream().mapToLong(MethodTotal::totalPence).sum();
+      return new CashReport(
+          List.copyOf(ways.values()),
+          toCardsPence,
+          byHandPence,
+          inPence - toCardsPence - byHandPence,
+          underWayPence,
+          owedPence,
+          overpaidPence,
+          unpaidPence,
+          List.copyOf(drivers.values()));
+    }
+  }
+}

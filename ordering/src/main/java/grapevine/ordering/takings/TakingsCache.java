@@ -1,0 +1,46 @@
+package grapevine.ordering.takings;
+
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ReadCache;
+import java.util.concurrent.TimeUnit;
+
+/** Caches the takings of past days, because a year has too many orders to read them each time. */
+public final class TakingsCache {
+  /** How long after its end a day is cached. Before that, its orders still change too often. */
+  private static final long REST_MILLIS = TimeUnit.HOURS.toMillis(24);
+
+  /** About 400,000 orders. */
+  private static final int BYTES_MAX = 56 << 20;
+
+  /** For a dish or a driver. */
+  private static final int LINE_BYTES = 80;
+
+  private record Day(String restaurantId, BusinessDay date) {}
+
+  private final ReadCache<Day, Takings> days =
+      ReadCache.of(
+          BYTES_MAX, day -> LINE_BYTES * (day.dishes().size() + day.money().drivers().size()));
+  private final TakingsPrefetch ahead = new TakingsPrefetch();
+
+  /** The days to read before anybody asks for them. */
+  public TakingsPrefetch ahead() {
+    return ahead;
+  }
+
+  /** Whether more days would soon displace others. */
+  boolean isFull() {
+    return days.bytes() > 0.9 * BYTES_MAX;
+  }
+
+  Takings get(
+      String restaurantId,
+      BusinessDay date,
+      long nowMillis,
+      CommittedState state,
+      ReadCache.Reading<Takings> reading)
+      throws CommittedState.Outdated {
+    return date.endMillis() + REST_MILLIS < nowMillis
+        ? days.get(new Day(restaurantId, date), state, reading)
+        : reading.read();
+  }
+}

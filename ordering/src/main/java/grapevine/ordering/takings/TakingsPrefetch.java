@@ -1,0 +1,56 @@
+package grapevine.ordering.takings;
+
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The past days whose takings nobody has asked for yet. Once a restaurant has looked at its orders,
+ * it may want the sums of its year. So whoever has nothing else to do reads them, one day at a time
+ * and the newest first. Thread-safe.
+ */
+public final class TakingsPrefetch {
+  private static final int DAYS = 366;
+
+  /** Days that are not over for long enough are not remembered. */
+  private static final int TOO_NEW = 2;
+
+  private static final int RESTAURANTS_MAX = 1_000;
+
+  record PendingDays(String restaurantId, BusinessDay day, long nowMillis) {}
+
+  /** The day on which a restaurant has looked at its orders last. */
+  private final Map<String, BusinessDay> lookedOn = new HashMap<>();
+
+  private final Deque<PendingDays> next = new ArrayDeque<>();
+
+  /** A restaurant looks at its orders. */
+  synchronized void looks(String restaurantId, long nowMillis) {
+    BusinessDay today = BusinessDay.at(nowMillis);
+    boolean isKnown = lookedOn.containsKey(restaurantId);
+    if ((isKnown || lookedOn.size() < RESTAURANTS_MAX)
+        && !today.equals(lookedOn.put(restaurantId, today))) {
+      next.addLast(new PendingDays(restaurantId, today.plus(-TOO_NEW), nowMillis));
+    }
+  }
+
+  public synchronized boolean isAny() {
+    return !next.isEmpty();
+  }
+
+  /** Each call returns another day. Empty after the last one. */
+  synchronized Optional<PendingDays> next() {
+    Optional<PendingDays> day = Optional.ofNullable(next.pollFirst());
+    day.map(read -> new PendingDays(read.restaurantId, read.day.plus(-1), read.nowMillis))
+        .filter(older -> !older.day.date().isBefore(oldest(older.nowMillis)))
+        .ifPresent(next::addFirst);
+    return day;
+  }
+
+  private static LocalDate oldest(long nowMillis) {
+    return BusinessDay.at(nowMillis).plus(-DAYS).date();
+  }
+}

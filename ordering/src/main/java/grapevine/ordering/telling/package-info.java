@@ -1,2 +1,0 @@
-/** Who is told what about an order, by e-mail and by push. */
-package grapevine.ordering.telling;

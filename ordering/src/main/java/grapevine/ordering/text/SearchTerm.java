@@ -1,0 +1,85 @@
+package grapevine.ordering.text;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What somebody has typed to find a person, a place or an order: words, a phone or a postcode. */
+public final class SearchTerm {
+  /** Fewer digits can be anything. */
+  private static final int PHONE_DIGITS_MIN = 4;
+
+  private static final Pattern PHONE = Pattern.compile("[0-9 ()+./-]+");
+  private static final Pattern NO_DIGITS = Pattern.compile("[^0-9]+");
+  private static final Pattern DIALLED_FIRST = Pattern.compile("^(00)?440?|^0");
+  private static final Pattern UNHEARD = Pattern.compile("['.,]");
+
+  /** Words of addresses, each with its short form. */
+  private static final List<List<String>> SHORTENED =
+      Stream.of(
+              ("road rd,street st,saint st,avenue ave,lane ln,drive dr,close cl,court ct,"
+                      + "crescent cres,place pl,square sq,terrace terr,gardens gdns")
+                  .split(",", -1))
+          .map(pair -> List.of(pair.split(" ", -1)))
+          .toList();
+
+  private final List<String> words;
+  private final List<String> phones;
+  private final Optional<String> postcode;
+
+  public SearchTerm(String typed) {
+    this.words = List.of(heard(typed).split(" "));
+    this.phones = phones(TextCleaner.narrow(typed));
+    this.postcode = PostcodeParser.parse(typed);
+  }
+
+  /**
+   * Whether something with this text, phone and postcode is meant.
+   *
+   * @param phone as its owner wrote it; null if there is none
+   * @param place a postcode in canonical spelling; null if there is none
+   */
+  public boolean matches(String text, String phone, String place) {
+    if (phone != null && phones.stream().anyMatch(number -> digits(phone).contains(number))) {
+      return true;
+    }
+    if (place != null && postcode.filter(place::equals).isPresent()) {
+      return true;
+    }
+    String heard = heard(text);
+    return words.stream()
+        .allMatch(
+            word -> heard.contains(word) || isHalfOf(place, word) || hasOtherForm(heard, word));
+  }
+
+  /** Whole words only: "road" does not find the "rd" in "Richard". */
+  private static boolean hasOtherForm(String heard, String word) {
+    return SHORTENED.stream()
+        .filter(forms -> forms.contains(word))
+        .flatMap(List::stream)
+        .anyMatch(form -> (" " + heard + " ").contains(" " + form + " "));
+  }
+
+  /** Whole halves only: LS1 is not LS16. */
+  private static boolean isHalfOf(String place, String word) {
+    return place != null && List.of(place.toLowerCase(Locale.ROOT).split(" ")).contains(word);
+  }
+
+  /** With and without the zero or the code of the country, because either side can have them. */
+  private static List<String> phones(String typed) {
+    String digits = PHONE.matcher(typed).matches() ? digits(typed) : "";
+    String national = DIALLED_FIRST.matcher(digits).replaceFirst("");
+    return Stream.of(digits, national).filter(each -> each.length() >= PHONE_DIGITS_MIN).toList();
+  }
+
+  private static String digits(String phone) {
+    return NO_DIGITS.matcher(TextCleaner.narrow(phone)).replaceAll("");
+  }
+
+  /** Nobody hears an apostrophe on the phone. */
+  private static String heard(String text) {
+    return UNHEARD.matcher(FoldedText.of(text)).replaceAll("").strip();
+  }
+}

@@ -1,0 +1,56 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Task;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Forced: wants a delivery for each of these events and each webhook that takes it. An event that
+ * was announced before is left out, so any member may propose this.
+ */
+public record QueueWebhookEvents(
+    String orderId, String restaurantId, List<WebhookEvent> events, long atMillis)
+    implements ForcedOperation {
+  public QueueWebhookEvents {
+    DerivedIds.requireOrderId(orderId);
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    events = List.copyOf(events);
+    events.forEach(event -> Bounds.present("type", event.type()));
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
+    List<Long> marks = new ArrayList<>(facts.announced(orderId));
+    List<WebhookEvent> news =
+        events.stream().filter(event -> !marks.contains(event.mark())).toList();
+    if (news.isEmpty()) {
+      return ForcedResult.SUPERSEDED;
+    }
+    new QueueWebhookEvents(orderId, restaurantId, news, atMillis)
+        .deliveries(facts.reaching(restaurantId), state.level())
+        .forEach(task -> Action.want(task, atMillis, state));
+    news.forEach(event -> marks.add(event.mark()));
+    state.keep(WebhookFacts.announcedKey(orderId), new WebhookFacts.Announced(marks));
+    return ForcedResult.DONE;
+  }
+
+  /** One for each event and each of these webhooks that takes it, at this feature level. */
+  public List<Task> deliveries(List<Webhook> webhooks, int level) {
+    List<Task> tasks = new ArrayList<>();
+    for (WebhookEvent event : events) {
+      for (Webhook webhook : webhooks) {
+        if (webhook.wants(event.type())) {
+          tasks.add(event.task(webhook.id(), orderId, atMillis, level));
+        }
+      }
+    }
+    return tasks;
+  }
+}

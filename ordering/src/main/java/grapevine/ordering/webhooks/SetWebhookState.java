@@ -1,0 +1,39 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Forced: switches a webhook on or off, or removes it. One that an earlier owner has left can only
+ * be removed, because that owner knows its secret.
+ */
+public record SetWebhookState(String id, Webhook.State to) implements ForcedOperation {
+  public SetWebhookState {
+    Bounds.required("id", id, Bounds.ID_CHARS);
+    if (to != Webhook.State.ON && to != Webhook.State.OFF && to != Webhook.State.REMOVED) {
+      throw new IllegalArgumentException("to must be ON, OFF or REMOVED");
+    }
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
+    Webhook webhook = facts.find(id).orElse(null);
+    boolean removes = to == Webhook.State.REMOVED;
+    if (webhook == null || (!webhook.canBeSwitched() && !removes)) {
+      return ForcedResult.SUPERSEDED;
+    }
+    state.keep(WebhookFacts.key(id), webhook.in(to));
+    if (removes) {
+      List<String> left = new ArrayList<>(facts.ids(webhook.restaurantId()));
+      left.remove(id);
+      state.keep(
+          WebhookFacts.registeredKey(webhook.restaurantId()), new WebhookFacts.Registered(left));
+    }
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,62 @@
+package grapevine.ordering.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.places.Postcode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ParsedDistrictsTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "LS6,LS7,LS8",
+        " ls6  ls7\nls8. ",
+        "LS 6; ls 7 / LS8",
+        "LS6, 7 & 8",
+        "LS6, LS7 and LS8",
+        "LS6-LS8",
+        "ls6 \u2013 8",
+        "LS6 to LS8",
+        "LS6 2UE, ls72ue, LS8, LS6",
+        "\uff2c\uff33\uff16-8"
+      })
+  void districts_are_read_as_people_list_them(String typed) {
+    assertThat(ParsedDistricts.of(typed))
+        .isEqualTo(new ParsedDistricts(List.of("LS6", "LS7", "LS8"), null));
+  }
+
+  @Test
+  void districts_of_every_shape_are_read() {
+    assertThat(ParsedDistricts.of("e1 w1a sw1a 1aa cr0 bt48 im1").districts())
+        .containsExactly("E1", "W1A", "SW1A", "CR0", "BT48", "IM1");
+    assertThat(ParsedDistricts.of(" , ")).isEqualTo(new ParsedDistricts(List.of(), null));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "LS6, Headingley, LS7|HEADINGLEY",
+        "LS6 2|2",
+        "6|6",
+        "LS|LS",
+        "ZZ1|ZZ1",
+        "LS06|LS06",
+        "LS8-LS6|LS8-LS6",
+        "LS6-BD7|-BD7",
+        "LS6LS7|LS6LS7"
+      })
+  void what_is_no_district_is_named_and_never_guessed(String typed, String unread) {
+    assertThat(ParsedDistricts.of(typed).unread()).isEqualTo(unread);
+  }
+
+  @Test
+  void every_built_in_postcode_is_possible() {
+    assertThat(Catalogue.load().postcodes()).isNotEmpty().allMatch(Postcode::hasPlace);
+  }
+}

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An open order stays in sight, however many others are finished after it. */
+/** An open order stays visible, however many later orders are completed. */
 class BuriedOrderTest {
   private static final int OTHERS = 250;
   private static final int AT_ONCE = 3;

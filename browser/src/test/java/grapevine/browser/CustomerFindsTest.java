@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What customers read when there is nothing to order: no restaurant, or a closed one. */
+/** Checks the messages that customers see when no restaurant delivers to them, or a restaurant is closed. */
 class CustomerFindsTest {
   /** The answer of a cluster without invented restaurants, for a town where nobody cooks. */
   private static final String EMPTY_TOWN =

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The pages of customers and couriers say only what is true, and offer only what would be taken.
- */
+/** The customer and courier pages show only accurate messages, and offer only choices that the API would accept. */
 class CustomerWordsTest {
   @TempDir static Path folder;
 

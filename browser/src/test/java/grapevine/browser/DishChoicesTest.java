@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
-/** The dialog of a dish shows no diet that the restaurant did not state for it. */
+/** A dish's dialog shows only the dietary labels that the restaurant entered for that dish. */
 class DishChoicesTest {
   private static final String FILE =
       """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the lines in {@code dist} that Kubernetes, certbot and needrestart would run. */
+/** Runs the shell commands in {@code dist} that Kubernetes, certbot and needrestart would run. */
 class DistFilesTest {
   private static final String USER = System.getProperty("user.name");
 

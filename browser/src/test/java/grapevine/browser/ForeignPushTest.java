@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our push messages, decrypted by {@code http_ece}. It is here because it needs npm. */
+/** Checks that an independent library, {@code http_ece}, can decrypt our push messages. The test is in this module because it needs npm. */
 class ForeignPushTest {
   @TempDir Path folder;
   @AutoClose private PushService service;

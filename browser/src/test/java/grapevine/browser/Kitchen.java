@@ -1,6 +1,6 @@
 package grapevine.browser;
 
-/** A restaurant's owner, who uses the API. */
+/** A test helper that acts as a restaurant's owner through the API. */
 final class Kitchen {
   private static final String NAME = "Stack Yard";
 

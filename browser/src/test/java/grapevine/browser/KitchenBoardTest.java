@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
-/**
- * The kitchen's board in a busy evening: nothing is overlooked, and nothing needs a long search.
- */
+/** On a busy evening, the kitchen's order board keeps every order visible and easy to find. */
 class KitchenBoardTest {
   private static final Dimension SMALL_DESK = new Dimension(1280, 800);
   private static final int MANY = 15;

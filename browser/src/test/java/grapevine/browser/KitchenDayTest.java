@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
 
-/** Telephone orders, vouchers, reviews and the line of hours on the kitchen's page. */
+/** Tests telephone orders, vouchers, reviews and the opening hours field on the kitchen page. */
 class KitchenDayTest {
   @TempDir static Path folder;
 

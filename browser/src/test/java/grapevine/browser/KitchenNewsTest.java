@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
-/** What a kitchen's page says of its orders, on the screen and on paper, is true and complete. */
+/** The kitchen page shows accurate and complete order details, on the screen and on printed tickets. */
 class KitchenNewsTest {
   /** What a roll of 58 mm can print, in CSS pixels. */
   private static final Dimension ROLL = new Dimension(181, 700);

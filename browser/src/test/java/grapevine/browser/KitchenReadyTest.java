@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A kitchen's page keeps the screen awake, and knows when it cannot ring. */
+/** The kitchen page keeps the screen awake, and warns when its new-order alarm cannot sound. */
 class KitchenReadyTest {
   /** As on an iPad: sound starts only while a tap is handled, and the system can take it away. */
   private static final String STRICT_SOUND =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator switches mail on, and customers follow the links in theirs. */
+/** An operator turns email on, and customers follow the links in the emails that they receive. */
 class MailPageTest {
   @TempDir static Path folder;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An owner reads a menu from a file: first what was understood, then the menu. */
+/** An owner imports a menu from a file, checks the preview and saves it. */
 class MenuFileTest {
   private static final String MENU =
       """

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The search and the filters of a menu without photos, and the shapes that its markup can take. */
+/** Tests a menu's search and filters, and checks that the server and the browser render the same menu markup. */
 class MenuFiltersTest {
   private static final String FILE =
       """

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Money that needs a person, as an owner and an operator meet it. */
+/** An owner and an operator handle payment issues that need manual action. */
 class MoneyPageTest {
   @TempDir static Path folder;
 

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/**
- * The pages show all that a person needs to decide: whole notes, names, and every part of a sum.
- */
+/** The pages show notes and names in full, and every part of a total. */
 class NothingHiddenTest {
   private static final String NOTE = "My son is coeliac and carries an EpiPen for sesame";
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** The pages in a Chromium that has been robbed of what Safari 15.0 lacks, and without TLS. */
+/** Runs the pages without TLS, in a Chromium from which the features that Safari 15.0 lacks have been removed. */
 class OldBrowserTest {
   private static final String AS_SAFARI_15 =
       """

@@ -14,7 +14,7 @@ import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** An owner opens a restaurant and says what it cooks, when, for whom and where. */
+/** An owner creates a restaurant and enters its menu, opening hours and delivery area. */
 class OwnerPageTest {
   private static final String CHRISTMAS = "2040-12-25";
 

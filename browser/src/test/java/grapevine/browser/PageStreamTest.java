@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A page whose stream is late, cut or refused. */
+/** Tests the pages when their event stream is delayed, disconnected or rejected. */
 class PageStreamTest {
   /** Keeps the page's timers, so that a test need not wait for them. */
   private static final String KEEP_TIMERS =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Paying online, through the stand-in's page and Stripe's real library. */
+/** Tests online payment, using the fake Stripe server's checkout page and Stripe's real client library. */
 class PayOnlineTest {
   /** The next refund reaches the cluster, and its answer is lost. */
   private static final String LOSE_ANSWER =

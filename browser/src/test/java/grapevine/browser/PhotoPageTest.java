@@ -19,10 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An owner gives photos to dishes, on a phone. Chromium makes the files, so Java reads another's
- * work.
- */
+/** An owner uploads photos of dishes on a phone. Chromium encodes the image files, so the server is tested with images that Java did not write. */
 class PhotoPageTest {
   private static final String PAINT =
       """

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** People read what is kept, see their data and erase it, as guests and with accounts. */
+/** Guests and account holders read the privacy notice, view their data and erase it. */
 class PrivacyPageTest {
   /** An account's erasure alone waits ten seconds for its sessions. */
   private static final Duration ERASED_MAX = Duration.ofSeconds(90);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** An owner states VAT, prints a receipt, and reads what a driver has to hand in. */
+/** An owner enters VAT rates, prints a receipt, and sees how much cash a driver has to hand in. */
 class ReceiptPageTest {
   @TempDir static Path folder;
 

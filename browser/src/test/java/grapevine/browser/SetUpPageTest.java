@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the link of an empty cluster to a restaurant that takes orders, with breaks on the way. */
+/** Runs the set-up wizard, with interruptions, from an empty cluster to a restaurant that takes orders. */
 class SetUpPageTest {
   @TempDir static Path folder;
 

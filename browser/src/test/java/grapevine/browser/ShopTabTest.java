@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An owner sets up the shop, prints its code, and follows the link. */
+/** An owner sets up the online shop, prints its QR code, and follows its link. */
 class ShopTabTest {
   @TempDir static Path folder;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** A restaurant's people: what each sees, how they deliver, and how their sessions last and end. */
+/** Tests what each staff role can see, how staff deliver orders, and when their sessions end. */
 class StaffPageTest {
   @TempDir static Path folder;
 

@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Helpers for restaurants, couriers and a customer, who use the API. */
+/** Test helpers that act as restaurant staff, couriers and a customer through the API. */
 final class Workers {
   private static final Duration DONE_MAX = Duration.ofSeconds(20);
 

@@ -36,7 +36,7 @@ import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
 import grapevine.frontend.api.reviews.ReviewApi;
-import grapevine.frontend.api.shops.FirstAddress;
+import grapevine.frontend.api.shops.InitialShopAddress;
 import grapevine.frontend.api.shops.QrCodeApi;
 import grapevine.frontend.api.shops.ShopApi;
 import grapevine.frontend.api.shops.ShopPages;
@@ -100,7 +100,7 @@ final class PublicApi {
     OpenDataQueries openData = new OpenDataQueries(loop.clock());
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);
-    RestaurantRoutes.addTo(router, calls, operators, openData, FirstAddress::giveTo);
+    RestaurantRoutes.addTo(router, calls, operators, openData, InitialShopAddress::giveTo);
     new ShopApi(calls, photos).addTo(router);
     OrderRoutes.addTo(router, calls, operators, openData, guests);
     PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key.clusterId());

@@ -1,4 +1,4 @@
-// A line that says whose data a view covers: the logged-in account's, or this browser's guest's.
+// A line that says whose data a view covers: the logged-in account's, or that of the guest who uses this browser.
 
 import {account} from '../shared/api.js';
 import {h} from '../shared/dom.js';

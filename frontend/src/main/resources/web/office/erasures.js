@@ -25,7 +25,7 @@ export async function erasuresView({argument: id, leaving}) {
 
 /** The search shows no deleted accounts, but their data is still there. */
 function dataRequestForm() {
-  const name = field('Username', {id: 'letter-account', required: true, maxlength: 100, autocomplete: 'off'}, 'This can be a deleted account.');
+  const name = field('Username', {id: 'letter-account', required: true, maxlength: 100, autocomplete: 'off'}, 'You can enter the username of a deleted account.');
   const open = view => event => {
     event.preventDefault();
     form.reportValidity() && go(address(view, '', {account: name.input.value.trim()}));

@@ -31,7 +31,7 @@ const WORDS = {
     `${IN_DASHBOARD} Cancel or refund it there, if nobody has yet. The order stays paid.`],
   PAYMENT_MISSING: ({about, pence, words}) => [`Our records show a payment of ${money(pence)} (${about}) that Stripe cannot find: ${words}`,
     'An operator should check that the API key is for the same Stripe account and mode as the original payment.'],
-  REFUNDED_TWICE: ({pence}) => [`Stripe has refunded ${money(pence)} that the restaurant has also paid back itself.`, 'Ring the customer and ask for it back, or write it off.'],
+  REFUNDED_TWICE: ({pence}) => [`Stripe has refunded ${money(pence)} that the restaurant has also paid back itself.`, 'Ring the customer and ask them to return the extra refund, or write it off.'],
   PAYMENT_DIFFERED: found => [`Stripe ${has(found)}, which did not match our records.`, ASKED],
   REFUND_DIFFERED: ({pence, words}) => [`Stripe has a refund of ${money(pence)} (${REFUND_STATES[words]}), which did not match our records.`, ASKED],
   DISPUTE_DIFFERED: ({about}) => [`Stripe has a dispute (${stateOf(about)}), which did not match our records.`, ASKED],

@@ -1,4 +1,5 @@
-// Runs before the page is first drawn, and long before the modules on a slow network. So it is small and imports nothing.
+// A small script that blocks the first paint, and so imports nothing. It applies the shop's colour, and marks buttons that are
+// tapped before the main scripts have loaded.
 
 // The content policy forbids styles in the markup, so an element carries the shop's colour.
 customElements.define('shop-colour', class extends HTMLElement {

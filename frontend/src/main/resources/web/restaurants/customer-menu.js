@@ -1,4 +1,5 @@
-// A restaurant's shop. It takes over the page that the server has sent, or builds the same from the API, and makes it work.
+// A restaurant's shop page. It reuses the HTML that the server sent, or builds the same elements from the API, and makes them
+// interactive.
 
 import {askFacts, profileOf} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, headingOf, limitBy, mayFill} from '../orders/basket.js';
@@ -169,7 +170,7 @@ class ShopPage {
     if (!line) {
       return;
     }
-    const refusal = !areLeft(this.restaurant.id, dish.id, line.quantity) ? `your basket can have only ${plural(dish.portionsLeft, 'portion')} of this.`
+    const refusal = !areLeft(this.restaurant.id, dish.id, line.quantity) ? `you can order only ${plural(dish.portionsLeft, 'portion')} of this dish.`
       : !add({...this.restaurant, demo: this.menu.demo}, {...line, heading: headingOf(this.menu, dish)}) && 'the basket is full. Place this order first.';
     const row = this.root.querySelector(`[data-dish="${CSS.escape(dish.id)}"] > div`);
     row.querySelector('.notice')?.remove();

@@ -1,5 +1,7 @@
-// The markup of a shop. The server sends the same from the template menu.html and MenuView.java, so change them together;
-// MenuFiltersTest compares them. All that depends on the visitor is added later, by customer-menu.js.
+// Builds the elements of a shop's page from the API. The server renders the same elements from menu.html and MenuView.java, so
+// change them together; MenuFiltersTest compares them. customer-menu.js later adds the parts that depend on the visitor. Both
+// renderers are needed: the server's shows dishes before the scripts have loaded, and this one works with data from any front
+// end. The page cannot fetch the server's HTML instead, because its content security policy forbids parsing markup.
 
 import {allergensOf, factsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
@@ -62,7 +64,7 @@ export function termsOf(restaurant, postcode = '') {
   const {openNow, etaMinutes, distanceMetres, deliveryFeePence: fee, minimumOrderPence: minimum} = restaurant;
   const isMeasured = postcode && distanceMetres !== null;
   const time = !openNow ? ['Closed', 'for now']
-    : [`${etaMinutes.join('–')} min`, !delivers(restaurant) ? 'until it is ready' : isMeasured ? `to ${postcode}` : 'plus travel'];
+    : [`${etaMinutes.join('–')} min`, !delivers(restaurant) ? 'to prepare' : isMeasured ? `to ${postcode}` : 'plus travel'];
   const terms = !delivers(restaurant) ? [time, ['Collection only', 'no delivery']] : [
     time,
     postcode || restaurant.feeByDistance === false ? [fee ? money(fee) : 'Free', 'delivery'] : fee ? [`From ${money(fee)}`, 'delivery'] : ['Free', 'delivery nearby'],

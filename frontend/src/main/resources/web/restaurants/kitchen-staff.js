@@ -10,7 +10,7 @@ import {saving} from './kitchen-form.js';
 const JOBS = {
   COOK: 'accepts and prepares orders, marks dishes as sold out and can pause orders',
   MANAGER: 'also changes the menu, prices and hours, and sees the takings',
-  DRIVER: 'delivers, and sees an address only until the order is delivered',
+  DRIVER: 'delivers orders, and sees the customer’s address only until the order is delivered',
 };
 
 const aJob = job => `a ${job.toLowerCase()}`;

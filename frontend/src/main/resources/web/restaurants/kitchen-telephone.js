@@ -194,7 +194,7 @@ function unanswered(redraw) {
   };
   const stop = () => {
     forget('caller-sent');
-    outcome = refusal({message: 'You have stopped trying.', wasOpen: true});
+    outcome = refusal({message: 'You stopped retrying this order.', wasOpen: true});
     redraw();
   };
   return notice('warn',

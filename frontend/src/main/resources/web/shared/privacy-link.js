@@ -1,4 +1,4 @@
-// The link to /privacy beside a form. It opens another tab, so that nothing that was typed is lost.
+// The link to /privacy that is shown beside forms. It opens a new tab, so that the form's contents are not lost.
 
 import {h} from './dom.js';
 

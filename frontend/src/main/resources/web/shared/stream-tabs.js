@@ -1,4 +1,10 @@
-// Lets the tabs of a browser share one stream, because a browser has only six connections to a host.
+// Lets all tabs of a browser share one event stream, because a browser opens at most six connections to a host. One tab keeps
+// the stream open for the watches of all tabs, and forwards the events. A tab that needs a list takes the stream over, so that
+// the new connection starts with complete lists and with that tab's causal tokens. A tab also takes over when the stream's
+// owner closes or stops responding. If several tabs do so simultaneously, the latest term wins. Tabs talk over a
+// BroadcastChannel, because Web Locks need TLS and many Android browsers have no SharedWorker. Safari before 15.4 has no
+// BroadcastChannel, so there each tab opens its own stream, and closes it while hidden unless the tab must sound the new-order
+// alarm.
 //
 // One tab holds the stream, for the watches of all, and passes on what it reads. A tab that needs a list takes the stream
 // over: the new connection then begins with whole lists, and with the tokens of everything that this tab has seen. The others

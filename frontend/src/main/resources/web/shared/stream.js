@@ -1,4 +1,5 @@
-// One connection to /v1/events. It is read with fetch, because an EventSource cannot send headers or change the front end.
+// One connection to the event stream, /v1/events. It uses fetch, because an EventSource cannot send headers or switch to a
+// different front end.
 
 import {headers, isUnable, learn, mends, Problem, problemOf, seen, wait} from './api.js';
 import {answered, base, failed} from './frontends.js';

@@ -13,11 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What the template web/restaurants/menu.html shows. What is not stated is null. The script
- * customer-shop.js makes the same words, and {@code MenuFiltersTest} compares them.
+ * The data for the template web/restaurants/menu.html, which renders a shop's menu on the server. Missing values are null. The script customer-shop.js builds the same text in the browser, and {@code MenuFiltersTest} compares the two.
  *
- * @param reach until when it is open, and where it delivers
- * @param closed what a restaurant says that takes no orders now
+ * @param reach the closing time and the delivery area
+ * @param closed the notice shown while the restaurant is closed
  * @param unstated the dishes whose allergens are not stated, as in "3 dishes"
  */
 record MenuView(
@@ -75,7 +74,7 @@ record MenuView(
         Picture.of(content.shop().cover()),
         Picture.of(content.shop().logo()),
         terms(restaurant, Boolean.FALSE.equals(content.found().feeByDistance())),
-        stated(PageWords.dotted(until(content), content.profile().map(MenuView::area).orElse(""))),
+        stated(PageFormats.dotted(until(content), content.profile().map(MenuView::area).orElse(""))),
         restaurant.openNow() ? null : closed(restaurant.opensAt(), content.nowMillis()),
         content.menu().demo(),
         unstated(content.menu()),
@@ -90,11 +89,11 @@ record MenuView(
     String rating =
         restaurant.rating() == null
             ? ""
-            : PageWords.rating(restaurant.rating(), restaurant.reviewCount());
-    return PageWords.dotted(PageWords.words(restaurant.cuisines()), rating);
+            : PageFormats.rating(restaurant.rating(), restaurant.reviewCount());
+    return PageFormats.dotted(PageFormats.words(restaurant.cuisines()), rating);
   }
 
-  /** The server knows no postcode, so the way may add minutes and pence. */
+  /** The server does not know the customer's postcode, so the distance may add time and cost. */
   private static List<Term> terms(RestaurantSummary restaurant, boolean isFlat) {
     boolean delivers =
         restaurant.services() == null || restaurant.services().contains(FulfilmentType.DELIVERY);
@@ -102,7 +101,7 @@ record MenuView(
         restaurant.etaMinutes().get(0) + "\u2013" + restaurant.etaMinutes().get(1) + " min";
     Term time =
         restaurant.openNow()
-            ? new Term(minutes, delivers ? "plus travel" : "until it is ready")
+            ? new Term(minutes, delivers ? "plus travel" : "to prepare")
             : new Term("Closed", "for now");
     if (!delivers) {
       return List.of(time, new Term("Collection only", "no delivery"));
@@ -138,7 +137,7 @@ record MenuView(
   private static String closed(String opensAt, long nowMillis) {
     return opensAt == null
         ? "Closed now. You cannot order here at the moment."
-        : "Opens " + PageWords.moment(opensAt, nowMillis) + ".";
+        : "Opens " + PageFormats.moment(opensAt, nowMillis) + ".";
   }
 
   private static String unstated(Menu menu) {
@@ -171,14 +170,14 @@ record MenuView(
         stated(item.description()),
         Money.pounds(item.pricePence()),
         isSoldOut ? soldOut(item.backAt(), content.nowMillis()) : left(item.portionsLeft()),
-        stated(PageWords.dotted(PageWords.words(item.diet()), allergens(item))),
+        stated(PageFormats.dotted(PageFormats.words(item.diet()), allergens(item))),
         Picture.of(content.shop().pictures().get(item.id())),
         isSoldOut,
         item.options().isEmpty() ? "Add" : "Choose");
   }
 
   private static String soldOut(String backAt, long nowMillis) {
-    return backAt == null ? "Sold out" : "Sold out, back " + PageWords.moment(backAt, nowMillis);
+    return backAt == null ? "Sold out" : "Sold out, back " + PageFormats.moment(backAt, nowMillis);
   }
 
   private static String left(Integer portions) {

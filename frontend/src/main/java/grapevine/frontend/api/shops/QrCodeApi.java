@@ -14,10 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/**
- * The link of a shop as a QR code. It is an SVG, so that it prints sharp at any size. The address
- * is not looked up: an owner asks for the code of a new one before all replica managers know it.
- */
+/** Serves a shop's link as a QR code, in SVG so that it prints sharply at any size. The shop's address is not looked up, because an owner may request the code for a new address before every replica manager knows that address. */
 public record QrCodeApi(CallHandler calls) {
   /** The white border that ISO 18004 demands, in modules. */
   private static final int QUIET_ZONE = 4;

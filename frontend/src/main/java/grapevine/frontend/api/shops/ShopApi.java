@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A restaurant's shop, and the photos of its dishes. Only a new address needs a majority. */
+/** The HTTP endpoints that read and change a restaurant's online shop and the photos of its dishes. Only changing the shop's web address needs a majority. */
 public record ShopApi(CallHandler calls, PhotoStore photos) {
   private static final String SHOP = "/v1/restaurants/{id}/shop";
   private static final String PHOTO = "/v1/restaurants/{id}/menu/items/{itemId}/photo";
@@ -77,7 +77,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
         call.level() < FeatureLevel.SIXTH
             ? plain(call, id)
             : call.ask(new ShopQuery.GetShop(id))
-                .thenCompose(seen -> FirstAddress.given(call, seen.answer()));
+                .thenCompose(seen -> InitialShopAddress.given(call, seen.answer()));
     return shop.thenApply(found -> reply(call, found));
   }
 
@@ -101,7 +101,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
         .thenApply(seen -> reply(call, seen.answer()));
   }
 
-  /** The look comes last, so that nothing has changed if a photo or the address is refused. */
+  /** The shop's appearance is saved last, so that nothing has changed if a photo or the address is refused. */
   private CompletableFuture<?> change(ClusterCall call, ShopEdit body, Shop now) {
     Optional<SetShopBranding> look = body.newLook(now, call.nowMillis());
     Optional<String> address = body.newAddress(now);
@@ -165,7 +165,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
         .thenApply(done -> Reply.json(200, new ShownPhoto(dish, Photo.path(hash))));
   }
 
-  /** The picture that is in use is not looked up, so that a lost one hinders no other change. */
+  /** The picture that is in use is not looked up, so that a lost picture blocks no other change. */
   private CompletableFuture<Void> requireUploaded(
       String pointer, Optional<String> hash, String inUse) {
     if (hash.isEmpty() || hash.equals(Photo.hashIn(inUse))) {

@@ -3,7 +3,7 @@ package grapevine.frontend.api.shops;
 import grapevine.ordering.restaurants.RestaurantProfile;
 
 /**
- * What previews and search engines read in the head of a shop's page.
+ * The metadata in the HTML head of a shop's page, which link previews and search engines read.
  *
  * @param image null if the shop has no photo
  * @param colour null if not stated

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets a shop be put on the home screen with its own name, colour and logo. */
+/** Serves a shop's web app manifest, so that customers can add the shop to their home screen with its own name, colour and logo. */
 record ShopManifest(CallHandler calls) {
   private static final String PATH = "/manifests/";
 
-  /** The links in the head of a page. An iPhone takes its icon from there, and takes no SVG. */
+  /** The manifest and icon links in a page's HTML head. An iPhone reads its icon from there, and does not accept SVG. */
   record Links(String manifest, String icon) {
     static final Links PLAIN =
         new Links("/assets/app/customer.webmanifest", "/assets/app/customer-192.png");

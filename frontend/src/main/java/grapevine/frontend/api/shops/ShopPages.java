@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves the customer's page: at {@code /r/ADDRESS} with a shop in it, and at {@code /}. */
+/** Serves the customer's HTML page: a shop at {@code /r/ADDRESS}, and the home page at {@code /}. */
 public final class ShopPages {
   /** The start page works without the cluster, so it does not wait long for it. */
   private static final Duration HOME_PATIENCE = Duration.ofSeconds(2);
@@ -29,9 +29,9 @@ public final class ShopPages {
           "There is no shop at this address",
           "Check the spelling of the link, or look for the restaurant by your postcode.");
   private final WebFile unavailable =
-      template.missing("This shop cannot be shown right now", "Load this page again in a moment.");
+      template.missing("This shop cannot be shown right now", "Reload this page in a moment.");
 
-  /** Overload refuses nobody the start page. So all who ask at once share one look-up. */
+  /** Load shedding never rejects the home page, so concurrent requests share one look-up. */
   private CompletableFuture<WebFile> home = CompletableFuture.completedFuture(template.plain());
 
   public ShopPages(CallHandler calls) {
@@ -92,7 +92,7 @@ public final class ShopPages {
 
   private CompletableFuture<WebFile> page(ClusterCall call, ShopQuery.FoundShop found) {
     // The visitor does not wait for a majority. The next one gets the new address.
-    var unused = FirstAddress.given(call.aside(), found);
+    var unused = InitialShopAddress.given(call.aside(), found);
     return ShopContent.read(call, found).thenApply(template::of);
   }
 

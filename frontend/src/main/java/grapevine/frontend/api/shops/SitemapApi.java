@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells search engines which shops there are (sitemaps.org), and what to leave alone. */
+/** Serves the sitemap, which lists the shops for search engines, and robots.txt, which lists the paths that they should not crawl. */
 public record SitemapApi(CallHandler calls) {
   private static final String SITEMAP = "/sitemap.xml";
   private static final int PAGES_MAX = 50_000;
@@ -37,7 +37,7 @@ public record SitemapApi(CallHandler calls) {
     router.getPage("/robots.txt", this::robots).get(SITEMAP, this::sitemap, "page");
   }
 
-  /** It works without the cluster, because after a failure search engines leave the whole site. */
+  /** Works without the cluster, because search engines stop crawling a site whose robots.txt fails. */
   private CompletableFuture<Reply> robots(ApiRequest request) {
     return ShopApi.origin(calls.forPage(request))
         .thenApply(origin -> RULES + "\nSitemap: " + origin + SITEMAP + "\n")

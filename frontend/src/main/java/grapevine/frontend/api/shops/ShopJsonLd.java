@@ -11,12 +11,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A shop in the words of schema.org, as JSON-LD. Those have nothing for allergens or for the number
- * of choices, so these are {@code additionalProperty} and {@code eligibleQuantity}, which {@link
- * ShopPageReader} reads.
- */
-final class SearchData {
+/** Describes a shop for search engines, as schema.org JSON-LD. Schema.org has no terms for allergens or for the number of choices, so they are written as {@code additionalProperty} and {@code eligibleQuantity}, which {@link ShopPageReader} reads. */
+final class ShopJsonLd {
   private static final String SCHEMA = "https://schema.org";
 
   private static final Map<String, String> DIETS =
@@ -26,7 +22,7 @@ final class SearchData {
           "halal", "HalalDiet",
           "kosher", "KosherDiet");
 
-  private SearchData() {}
+  private ShopJsonLd() {}
 
   /** Safe inside a script element: it has no "<", so no text can end the element. */
   static String of(ShopContent content) {

@@ -14,11 +14,11 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes numbers, times and names as the scripts format.js and opening.js do. */
-final class PageWords {
+/** Formats numbers, times and names for server-rendered pages, exactly as format.js and opening.js do in the browser. */
+final class PageFormats {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
 
-  private PageWords() {}
+  private PageFormats() {}
 
   static String rating(double stars, int reviews) {
     return "\u2605 "
@@ -39,7 +39,7 @@ final class PageWords {
 
   /** Identifiers as words, as in "Fish and chips, Pizza". */
   static String words(List<String> identifiers) {
-    return identifiers.stream().map(PageWords::word).collect(Collectors.joining(", "));
+    return identifiers.stream().map(PageFormats::word).collect(Collectors.joining(", "));
   }
 
   /** Those of the parts that are not empty, with dots between them. */

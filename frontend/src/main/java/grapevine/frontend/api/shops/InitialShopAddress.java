@@ -9,12 +9,9 @@ import grapevine.ordering.shops.SetShopSlug;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Gives a shop its first address: when the restaurant is opened, or else when its shop is first
- * asked for. Without a majority nothing happens, and the shop keeps its derived address.
- */
-public final class FirstAddress {
-  private FirstAddress() {}
+/** Gives a shop its first web address, when the restaurant is created or else when its shop is first requested. This needs a majority; without one, the shop keeps its derived address. */
+public final class InitialShopAddress {
+  private InitialShopAddress() {}
 
   /** Never fails. */
   public static CompletableFuture<Void> giveTo(ClusterCall call, String restaurantId) {
@@ -41,7 +38,7 @@ public final class FirstAddress {
       ClusterCall call, ShopQuery.FoundShop found) {
     String id = found.shop().restaurantId();
     Operation first = new SetShopSlug(id, found.wishes(), true);
-    // All who ask at once make the same update, so it is decided once.
+    // Concurrent requests make the same update, so it is decided once.
     Hash128 callId = Hash128.of("grapevine/first-address/1", Json.bytes(first));
     return call.force(callId, callId, first)
         .thenCompose(ruled -> call.ask(new ShopQuery.GetShop(id)))

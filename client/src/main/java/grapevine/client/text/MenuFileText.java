@@ -20,7 +20,7 @@ public final class MenuFileText {
   private static final Map<String, String> REFUSALS =
       Map.of(
           "PRICES_AMBIGUOUS",
-          "The file does not say whether its prices are pounds or pence. Add --prices" + " pounds or --prices pence.",
+          "The file does not say whether its prices are in pounds or in pence. Run the command again with --prices pounds or --prices pence.",
           "NO_PRICE_COLUMN",
           "No column with prices was found. Name the column Price, or select it, as in --column price=C.",
           "NOT_A_MENU",

@@ -105,7 +105,7 @@ class StaffPageTest {
         .doesNotContain("Kim");
     assertThat(browser.complaints()).isEmpty();
     browser.type("#courier-name", "Ann", Keys.ENTER);
-    browser.awaitText("#take-on-said", "A driver needs a courier's account");
+    browser.awaitText("#take-on-said", "A driver needs a courier account");
   }
 
   @Test

@@ -33,7 +33,7 @@ final class AccessOptions {
       split = ",",
       paramLabel = "ADDRESS[/BITS]",
       description = {
-        "proxies that tell clients' addresses in X-Forwarded-For or Forwarded.",
+        "proxies that are trusted to report clients' addresses in X-Forwarded-For or Forwarded.",
         "A proxy that writes only Forwarded must delete the clients' X-Forwarded-For"
       })
   private List<String> proxies = new ArrayList<>();
@@ -41,8 +41,8 @@ final class AccessOptions {
   @Option(
       names = "--playground",
       description = {
-        "let everybody break replica managers that run with --chaos, on the page /cluster.",
-        "For teaching, never for business"
+        "let anyone inject faults into replica managers that run with --chaos, on the page /cluster.",
+        "For teaching, never for production"
       })
   private boolean isPlayground;
 

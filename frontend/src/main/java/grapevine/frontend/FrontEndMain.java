@@ -60,7 +60,7 @@ public final class FrontEndMain extends ServerCommand {
       required = true,
       split = ",",
       description =
-          "replica managers to connect to: rm1=HOST:PORT,rm2=HOST:PORT,...; it learns of others")
+          "replica managers to connect to: rm1=HOST:PORT,rm2=HOST:PORT,...; the front end discovers the others")
   private List<String> replicas = new ArrayList<>();
 
   @Option(names = "--cluster-key", required = true, description = "file with the cluster's key")

@@ -86,7 +86,7 @@ class ForcedApiTest {
     for (String command : new String[] {"/claim", "/release"}) {
       HttpAnswer guest = post(order + command, "k2", "{}");
       assertThat(guest.refusal()).isEqualTo("401 LOGIN_REQUIRED");
-      assertThat(guest.text("detail")).contains("log in with a courier's account");
+      assertThat(guest.text("detail")).contains("Log in with a courier account");
       String owner = frontEnd.bearer("owner", Role.RESTAURANT);
       assertThat(post(order + command, "k2", "{}", "Authorization", owner).refusal())
           .isEqualTo("403 NOT_ALLOWED");

@@ -67,7 +67,7 @@ class PhotosTest {
 
       HttpResponse<String> refused = PlainHttp.send(upload);
       assertThat(refused.statusCode()).isEqualTo(503);
-      assertThat(refused.body()).contains("not saved", "two disks");
+      assertThat(refused.body()).contains("not saved", "two servers");
 
       Files.delete(obstacle);
       String picture = Json.read(PlainHttp.send(upload).body(), JsonNode.class).path("picture").asText();

@@ -26,7 +26,7 @@ public final class CallerRights {
 
   /** Requires a courier's account and returns its id. */
   public static String requireCourier(ClusterCall call) {
-    return require(call, Role.COURIER, "This is for couriers: log in with a courier's account.");
+    return require(call, Role.COURIER, "Only couriers can do this. Log in with a courier account.");
   }
 
   /** Requires a courier who may take the deliveries that are offered to all. */

@@ -31,7 +31,7 @@ final class CleanJson {
         copy(parser, token, generator);
       }
     } catch (IOException e) {
-      throw malformed("The body is not well-formed JSON without duplicate fields.");
+      throw malformed("The body is not well-formed JSON, or it has a duplicate field.");
     }
     return copied.toByteArray();
   }
@@ -49,7 +49,7 @@ final class CleanJson {
       case FIELD_NAME -> {
         String name = parser.currentName();
         if (!name.equals(TextCleaner.line(name))) {
-          throw malformed("A field name has control or broken characters.");
+          throw malformed("A field name contains control characters or invalid Unicode.");
         }
         generator.writeFieldName(name);
       }

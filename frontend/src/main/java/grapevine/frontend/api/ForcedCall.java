@@ -55,7 +55,7 @@ public final class ForcedCall {
           ProblemCode.PRICE_CHANGED, "The voucher's discount has changed. Ask for a new quote.");
     }
     if (result instanceof ForcedResult.PasswordChanged) {
-      return Problem.of(ProblemCode.CREDENTIALS_WRONG, "The password has just been changed.");
+      return Problem.of(ProblemCode.CREDENTIALS_WRONG, "The password has just been changed. Log in with the new password.");
     }
     // Not the client's fault: replica manager and front end run different releases.
     throw new IllegalStateException("a forced update was decided as " + result);

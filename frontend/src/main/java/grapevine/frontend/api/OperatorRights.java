@@ -20,7 +20,7 @@ public record OperatorRights(ClusterKey key) {
     CallerRights.require(
         call,
         isOperator(call),
-        "Only operators can do this. Log in as one, or send the cluster's credential in "
+        "Only operators can do this. Log in as an operator, or send the cluster's credential in "
             + HEADER
             + ".");
   }
@@ -44,7 +44,7 @@ public record OperatorRights(ClusterKey key) {
     Optional<String> credential = call.request().header(HEADER);
     if (credential.isPresent() && !key.isLinkCredential(credential.get().strip())) {
       throw ProblemCode.CREDENTIAL_REQUIRED.refused(
-          "The credential in " + HEADER + " is wrong. ./grapevine credential prints it.");
+          "The credential in " + HEADER + " is wrong. Run ./grapevine credential to print the correct one.");
     }
     credential.ifPresent(right -> call.admitCredential());
     return credential.isPresent();

@@ -54,7 +54,7 @@ public final class SpecialRights {
   private static ClusterCall.Ruled refuseRead(Throwable failure) {
     Problem problem = Failures.toProblem(failure);
     throw problem.code() == ProblemCode.OUTCOME_UNKNOWN
-        ? ProblemCode.NO_MAJORITY.refused("The record has not confirmed this export. Try again.")
+        ? ProblemCode.NO_MAJORITY.refused("The export could not be confirmed in the audit log. Try again.")
         : new RequestRefused(problem);
   }
 

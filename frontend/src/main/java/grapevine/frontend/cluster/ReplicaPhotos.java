@@ -156,9 +156,8 @@ record ReplicaPhotos(
     private RequestRefused refusal() {
       String detail =
           isDiskFull
-              ? "The photo was not saved, because the service has no room for more photos."
-                  + " Ask the operator to make room, then upload it again."
-              : "The photo was not saved, because it could not be put on two disks."
+              ? "The photo was not saved, because the service has no disk space for more photos. Ask the operator to free disk space, then upload the photo again."
+              : "The photo was not saved, because it could not be stored on two servers."
                   + " Upload it again soon.";
       return Problem.of(ProblemCode.NO_REPLICA_AVAILABLE, detail).refused();
     }

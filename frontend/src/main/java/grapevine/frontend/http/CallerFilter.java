@@ -115,8 +115,7 @@ final class CallerFilter extends Handler.Wrapper {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(earlyNanos - 1) + 1;
     return Problem.of(
             ProblemCode.TOO_MANY_REQUESTS,
-            "Your network address has sent too many requests. Nothing was changed."
-                + " Try again after the seconds in Retry-After.")
+            "Your IP address has sent too many requests. Nothing was changed. Try again after the number of seconds in the Retry-After header.")
         .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(seconds)))
         .toReply(request.getHttpURI().getPath());
   }

@@ -8,7 +8,7 @@ public enum ProblemCode {
   BAD_REQUEST(400, "Not a valid HTTP request", "Check the request line and the headers."),
   MALFORMED_JSON(400, "The body is not JSON", "Send one well-formed JSON object in UTF-8."),
   UNKNOWN_FIELD(400, "Unknown field", "Remove the field, or correct its name."),
-  FIELD_INVALID(400, "A field has an invalid value", "Correct the field that 'pointer' names."),
+  FIELD_INVALID(400, "A field has an invalid value", "Correct the field that 'pointer' identifies."),
   PARAMETER_INVALID(400, "Invalid query parameter", "Correct the parameter, or leave it out."),
   IDEMPOTENCY_KEY_REQUIRED(
       400,
@@ -17,28 +17,28 @@ public enum ProblemCode {
   IDEMPOTENCY_KEY_INVALID(
       400,
       "Idempotency-Key is not valid",
-      "Send it once, with 1 to 128 visible ASCII characters, such as a UUID."),
+      "Send the header Idempotency-Key once, with 1 to 128 visible ASCII characters, such as a UUID."),
   GUEST_INVALID(
       400,
       "The guest identity is not valid",
-      "Repeat the request without Grapevine-Guest; the answer brings a new one."),
+      "Repeat the request without Grapevine-Guest. The response includes a new guest identity."),
   TOKEN_INVALID(
       400,
       "The causal token is not valid",
-      "Repeat the request without Causal-Token; the answer brings a new one."),
+      "Repeat the request without Causal-Token. The response includes a new token."),
   TOKEN_EXPIRED(
       400,
       "The causal token has expired",
-      "Repeat the request without Causal-Token; the answer brings a new one."),
+      "Repeat the request without Causal-Token. The response includes a new token."),
   TOKEN_DATA_LOST(
       400,
       "Data that you saw earlier is lost",
       "The service was restored from an older backup. "
-          + "Check what you did last, then repeat the request without Causal-Token."),
+          + "Check whether your latest changes still exist, then repeat the request without Causal-Token."),
   SIGNATURE_INVALID(
       400,
       "The event is not signed by Stripe",
-      "Give this front end the endpoint's secret with --stripe-webhook-secret-file, and check its clock."),
+      "Start this front end with the webhook's signing secret in --stripe-webhook-secret-file, and check the front end's clock."),
   CREDENTIAL_REQUIRED(
       401,
       "The cluster's credential is missing or wrong",
@@ -55,30 +55,30 @@ public enum ProblemCode {
   NOT_ALLOWED(
       403,
       "Your role does not allow this",
-      "Only the restaurant, or the courier who has the delivery, can do this."),
+      "Only the restaurant or the courier assigned to the delivery can do this."),
   NOT_APPROVED(
       403,
       "You are not approved as a courier",
-      "Ask the operator to approve you, or a restaurant to take you on as its driver."),
+      "Ask the operator to approve you, or ask a restaurant to add you as its driver."),
   CHAOS_OFF(
       403,
       "Fault injection is off",
       "Start the replica manager with --chaos (./launch.sh --chaos), but never in production."),
   NOT_FOUND(404, "No such path", "GET /openapi.json lists all paths."),
-  RESTAURANT_UNKNOWN(404, "No such restaurant", "Take an id from GET /v1/restaurants?postcode=..."),
-  VOUCHER_UNKNOWN(404, "No such voucher", "Check the code. Built-in vouchers cannot be ended."),
-  REVIEW_UNKNOWN(404, "No such review", "Take an id from the restaurant's reviews."),
+  RESTAURANT_UNKNOWN(404, "No such restaurant", "Use a restaurant id from GET /v1/restaurants?postcode=..."),
+  VOUCHER_UNKNOWN(404, "No such voucher", "Check the voucher code. Built-in vouchers cannot be deactivated."),
+  REVIEW_UNKNOWN(404, "No such review", "Use a review id from the restaurant's list of reviews."),
   REFUND_UNKNOWN(
-      404, "No such failed refund", "Take the id of a FAILED refund from the order's payment."),
+      404, "No such failed refund", "Use the id of a FAILED refund from the order's payment."),
   POSTCODE_UNKNOWN(404, "Unknown postcode", "Check the postcode, or try one nearby."),
   ORDER_UNKNOWN(
       404,
       "You have no such order",
-      "Check the id. Send the Grapevine-Guest or the session that the order was placed with."),
-  ITEM_UNKNOWN(404, "No such dish on this menu", "Take an id from the restaurant's menu."),
-  REPLICA_UNKNOWN(404, "No such replica manager", "Take a name from GET /v1/cluster."),
+      "Check the order id. Send the same Grapevine-Guest header or session that you used to place the order."),
+  ITEM_UNKNOWN(404, "No such dish on this menu", "Use a dish id from the restaurant's menu."),
+  REPLICA_UNKNOWN(404, "No such replica manager", "Use a replica manager's name from GET /v1/cluster."),
   METHOD_NOT_ALLOWED(
-      405, "The path does not support this method", "Use one of the methods in the header Allow."),
+      405, "The path does not support this method", "Use one of the methods in the Allow header."),
   REQUEST_TIMEOUT(
       408, "The request did not arrive in time", "Send the whole request again, without pauses."),
   PRICE_CHANGED(
@@ -92,19 +92,19 @@ public enum ProblemCode {
   ILLEGAL_MOVE(
       409,
       "Not possible at this stage of the order",
-      "Read the order again: 'status' shows its current stage."),
+      "Fetch the order again: 'status' shows its current stage."),
   NOT_COMPLETED(409, "The order is not completed yet", "Review the order once it is completed."),
   PAYMENT_METHOD_REFUSED(
       409,
-      "This way of payment is not possible",
+      "This payment method is not available",
       "Nothing was changed. Choose one of 'paymentMethods'."),
   REFUND_TOO_LARGE(
       409,
-      "Less can be refunded",
-      "Nothing was refunded. Ask for at most 'leftPence', with a new key."),
+      "The refund is larger than the refundable amount",
+      "Nothing was refunded. Request at most 'leftPence', with a new idempotency key."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
   CLAIM_LOST(
-      409, "Another courier has this delivery", "Nothing was changed. Choose another delivery."),
+      409, "Another courier has claimed this delivery", "Nothing was changed. Choose another delivery."),
   SOLD_OUT(
       409, "Not enough portions left", "No order was placed. Change the basket, and order again."),
   VOUCHER_USED_UP(
@@ -113,11 +113,11 @@ public enum ProblemCode {
   VOUCHERS_FULL(
       409,
       "The restaurant has issued 1,000 vouchers",
-      "No more can be issued. Use one that has uses left."),
+      "No more vouchers can be issued. Reuse a voucher that is not used up."),
   MENU_FULL(
       409,
       "The menu is full",
-      "Nothing was changed. Turn a dish that is off the menu into the new one."),
+      "Nothing was changed. Instead of adding a dish, edit a dish that is off the menu."),
   ADDRESSES_FULL(
       409,
       "The list of addresses is full (10 addresses)",
@@ -128,16 +128,16 @@ public enum ProblemCode {
       "Nothing was changed. Remove a favourite before you add another."),
   QUARTER_FULL(
       409,
-      "No more orders are taken for this time",
-      "No order was placed. Order again for one of 'slots', with a new key."),
+      "This time slot is full",
+      "No order was placed. Order again for one of the times in 'slots', with a new idempotency key."),
   WEBHOOK_UNKNOWN(
-      404, "No such webhook or delivery", "List them again, and take the id from there."),
-  WEBHOOKS_FULL(409, "No more webhooks can be added", "There are 10 already. Remove one first."),
-  WEBHOOK_OFF(409, "The webhook is not on", "Switch it on, or register a new one."),
-  MAIL_OFF(409, "This site sends no e-mail", "Its operator can switch mail on in the office."),
-  ERASURE_UNKNOWN(404, "No such erasure", "Take the id from the answer to POST /v1/erasures."),
+      404, "No such webhook or delivery", "List the webhooks or their deliveries again, and use an id from that list."),
+  WEBHOOKS_FULL(409, "No more webhooks can be added", "The limit is 10 webhooks. Remove a webhook first."),
+  WEBHOOK_OFF(409, "The webhook is not enabled", "Enable the webhook, or register a new one."),
+  MAIL_OFF(409, "This site sends no e-mail", "An operator can enable e-mail on the Office page."),
+  ERASURE_UNKNOWN(404, "No such erasure", "Use the id from the response to POST /v1/erasures."),
   ERASURE_BLOCKED(
-      409, "This account cannot be erased yet", "Nothing was changed. Hand its duties over first."),
+      409, "This account cannot be erased yet", "Nothing was changed. Transfer the account's restaurants or operator role to a different account first."),
   EXPORT_TOO_LARGE(
       409,
       "The personal data does not fit into one file",
@@ -145,50 +145,50 @@ public enum ProblemCode {
   STAFF_FULL(
       409,
       "No more staff can be added",
-      "A restaurant has at most 200 people, and a person at most 50 jobs. Remove one first."),
+      "A restaurant can have at most 200 staff, and a person can work at no more than 50 restaurants. Remove a staff member first."),
   LINK_GONE(
       410,
       "This link does not work",
-      "It was used, has expired, or was not copied whole. Ask for a new one."),
+      "The link was already used, has expired, or was not copied completely. Ask for a new link."),
   CURSOR_EXPIRED(
-      410, "The list has changed", "Read the list from the start again, without 'cursor'."),
+      410, "The list has changed", "Request the first page of the list again, without 'cursor'."),
   BODY_TOO_LARGE(
       413,
       "The body is too large",
       "Send at most 64 KiB, 2 MiB for a menu file, or 25 MiB for a photo."),
-  URI_TOO_LONG(414, "The URI is too long", "Shorten the query."),
+  URI_TOO_LONG(414, "The URI is too long", "Shorten the query string."),
   UNSUPPORTED_MEDIA_TYPE(
       415, "The body is not declared as JSON", "Send Content-Type: application/json, in UTF-8."),
-  POSTCODE_INVALID(422, "Not a UK postcode", "Write it like DH1 3LE."),
+  POSTCODE_INVALID(422, "Not a UK postcode", "Enter a UK postcode like DH1 3LE."),
   NAME_INVALID(
       422,
       "Not a valid name",
       "Use 2 to 60 letters, digits, spaces and '-_.&()!,+ and begin with a letter or digit."),
   EDIT_INVALID(
-      422, "Not a valid setting for a restaurant", "Correct the field that 'pointer' names."),
+      422, "Not a valid setting for a restaurant", "Correct the field that 'pointer' identifies."),
   MENU_FILE_REFUSED(
-      422, "No menu can be read from this file", "'reason' says why. Nothing was changed."),
+      422, "No menu can be read from this file", "The field 'reason' says why the file was refused. Nothing was changed."),
   PHOTO_REFUSED(
-      422, "No photo can be made from this file", "'reason' says why. Nothing was changed."),
+      422, "This file cannot be used as a photo", "The field 'reason' says why the file was refused. Nothing was changed."),
   TOO_MANY_PHOTOS(
       429,
-      "The restaurant has sent too many photos",
-      "This restaurant has sent 500 photos in a short time. It can send one more every three minutes, and about 500 tomorrow."),
+      "The restaurant has uploaded too many photos",
+      "This restaurant has uploaded 500 photos in a short time. It can upload one more every three minutes, and about 500 tomorrow."),
   NOT_ORDERABLE(
       422,
       "The basket cannot be ordered",
-      "No order was placed. Correct what 'issues' lists, and order again."),
+      "No order was placed. Correct the problems listed in 'issues', and order again."),
   IDEMPOTENCY_KEY_REUSED(
       422,
-      "Idempotency-Key was used for another request",
-      "Send a new key; or, for a retry, repeat the first request unchanged."),
+      "Idempotency-Key was already used for a different request",
+      "Send a new idempotency key. To retry, repeat the original request unchanged."),
   TOO_MANY_REQUESTS(
       429,
-      "You sent too many requests at once",
-      "Nothing was changed. Wait until your other requests are answered, then try again."),
+      "You sent too many requests",
+      "Nothing was changed. Wait until your other requests have finished, then try again."),
   HTTPS_REQUIRED(
       426,
-      "This front end takes unencrypted requests only from its own machine",
+      "This front end accepts unencrypted requests only from its own machine",
       "Nothing was changed. Send the request to the same address with https:// instead of http://."),
   HEADERS_TOO_LARGE(
       431,
@@ -198,35 +198,35 @@ public enum ProblemCode {
       500,
       "Internal error",
       "Repeat the request with the same Idempotency-Key. "
-          + "If it fails again, tell the operator when."),
+          + "If it fails again, report the time of the error to the operator."),
   NO_REPLICA_AVAILABLE(503, "The service is not available", "Nothing was changed. Try again soon."),
   OVERLOADED(503, "The service is overloaded", "Nothing was changed. Try again soon."),
   NOT_COVERED(
-      503, "Your latest changes have not arrived here yet", "Nothing was changed. Try again soon."),
+      503, "Your latest changes have not reached this server yet", "Nothing was changed. Try again soon."),
   NO_MAJORITY(
       503,
-      "This cannot be decided at the moment",
+      "Too few servers are available to confirm this change",
       "Nothing was changed. Try again later. Ordinary orders, cancelling and reading still work."),
   PROVIDER_UNAVAILABLE(
-      503, "The live data has not arrived yet", "It is being fetched. Try again soon."),
+      503, "The live data has not arrived yet", "The data is being fetched from an external provider. Try again soon."),
   UPGRADE_UNDER_WAY(
       503,
       "Not possible during the upgrade",
       "Nothing was changed. Try again after the upgrade; ./grapevine cluster shows its progress."),
   OUTCOME_UNKNOWN(
       504,
-      "It is not known whether this was done",
-      "Repeat the same request with the same Idempotency-Key: it is done at most once."),
+      "It is not known whether the request succeeded",
+      "Repeat the same request with the same Idempotency-Key. The request takes effect at most once."),
   INSUFFICIENT_STORAGE(
       507,
-      "There is no room for new data",
-      "Nothing was changed. Reading still works. Try again when the operator has made room."),
-  CREDENTIALS_WRONG(401, "Name or password is wrong", "Check both, and log in again."),
+      "There is no disk space for new data",
+      "Nothing was changed. Reading still works. Try again when the operator has freed disk space."),
+  CREDENTIALS_WRONG(401, "Name or password is wrong", "Check the name and the password, and log in again."),
   ACCOUNT_UNKNOWN(404, "No such account", "Check how the name is spelled."),
   TOO_MANY_ATTEMPTS(
       429,
       "Too many failed logins",
-      "Wait a quarter of an hour, then check name and password, and log in again.");
+      "Wait 15 minutes, check the name and the password, and log in again.");
 
   private final int status;
   private final String title;

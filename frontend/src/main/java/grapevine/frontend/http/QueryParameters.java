@@ -34,7 +34,7 @@ public final class QueryParameters {
     for (String name : values.keySet()) {
       if (!known.contains(name)) {
         String list = known.isEmpty() ? "none" : String.join(", ", known);
-        throw refusal("The parameters of this path are: " + list + ".");
+        throw refusal("Unknown query parameter. The parameters of this path are: " + list + ".");
       }
     }
   }
@@ -48,7 +48,7 @@ public final class QueryParameters {
   public Optional<String> text(String name, int charsMax) {
     Optional<String> text = text(name);
     if (text.filter(sent -> TextCleaner.length(sent) > charsMax).isPresent()) {
-      throw refusal(name + " has at most " + charsMax + " characters.");
+      throw refusal(name + " must have at most " + charsMax + " characters.");
     }
     return text;
   }
@@ -60,7 +60,7 @@ public final class QueryParameters {
       return Optional.empty();
     }
     if (all.size() > 1) {
-      throw refusal("Send " + name + " once.");
+      throw refusal("Send the parameter " + name + " only once.");
     }
     return Optional.of(clean(name, all.get(0)));
   }

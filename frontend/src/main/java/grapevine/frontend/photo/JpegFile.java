@@ -64,7 +64,7 @@ final class JpegFile {
           (long) width * height,
           "a progressive JPEG like this",
           pixelsMax,
-          "Save it smaller, or without the option 'progressive', and send that.");
+          "Save the picture at a smaller size or without the option 'progressive', and upload it again.");
     }
     return checked;
   }

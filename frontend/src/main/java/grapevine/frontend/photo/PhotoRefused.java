@@ -28,14 +28,13 @@ public final class PhotoRefused extends RuntimeException {
   static PhotoRefused cutOff() {
     return new PhotoRefused(
         Reason.CUT_OFF,
-        "The end of this picture is missing. Copy or download it again, and send the whole file.");
+        "The end of this picture is missing. Copy or download it again, and upload the whole file.");
   }
 
   static PhotoRefused damaged() {
     return new PhotoRefused(
         Reason.DAMAGED,
-        "This picture is damaged, or saved in an unusual way. Open it, save it again as a JPEG, and"
-            + " send that.");
+        "This picture is damaged, or saved in an unusual format. Open it, save it again as a JPEG, and upload the new file.");
   }
 
   /**
@@ -44,7 +43,7 @@ public final class PhotoRefused extends RuntimeException {
   static PhotoRefused tooManyPixels(long pixels, String what, long pixelsMax, String remedy) {
     return new PhotoRefused(
         Reason.TOO_MANY_PIXELS,
-        "This picture has %d megapixels, and %s may have %d. %s"
+        "This picture has %d megapixels, but the limit for %s is %d. %s"
             .formatted(
                 Math.max(Math.round(pixels / 1e6), pixelsMax / 1_000_000 + 1),
                 what,

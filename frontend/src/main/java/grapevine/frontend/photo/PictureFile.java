@@ -31,12 +31,12 @@ record PictureFile(String format, ByteBuffer picture, int width, int height, Byt
     }
     if ((long) width * height > PIXELS_MAX) {
       throw PhotoRefused.tooManyPixels(
-          (long) width * height, "a photo", PIXELS_MAX, "Choose a smaller size, and send that.");
+          (long) width * height, "a photo", PIXELS_MAX, "Upload a smaller version of the picture.");
     }
     if (Math.max(width, height) > SIDE_MAX) {
       throw new PhotoRefused(
           Reason.TOO_MANY_PIXELS,
-          "One side of this picture has more than 32,000 pixels. Crop it, and send that.");
+          "One side of this picture has more than 32,000 pixels. Crop it, and upload the new file.");
     }
   }
 
@@ -45,7 +45,7 @@ record PictureFile(String format, ByteBuffer picture, int width, int height, Byt
     if (file.length == 0) {
       throw new PhotoRefused(
           Reason.EMPTY,
-          "The file is empty. If the photo is kept in a cloud, download it first, and send it again.");
+          "The file is empty. If the photo is in cloud storage, download it first, and upload it again.");
     }
     try {
       if (has(file, 0, "\u00ff\u00d8\u00ff")) {
@@ -84,25 +84,25 @@ record PictureFile(String format, ByteBuffer picture, int width, int height, Byt
     String start =
         new String(file, 0, Math.min(file.length, 1024), StandardCharsets.ISO_8859_1)
             .toLowerCase(Locale.ROOT);
-    String again = " Save it as a JPEG or PNG, and send that.";
+    String again = " Save it as a JPEG or PNG, and upload the new file.";
     if (has(file, 4, "ftyp")) {
       String brands = start.substring(0, Math.min(start.length(), 40));
       if (brands.contains("avif")) {
         return "This is an AVIF picture, which cannot be read here." + again;
       }
       return brands.contains("hei") || brands.contains("mif1")
-          ? "This is a HEIC photo, which cannot be read here. Export it as a JPEG, and send that. An"
+          ? "This is a HEIC photo, which cannot be read here. Export it as a JPEG, and upload the new file. An"
               + " iPhone takes JPEG photos with Settings > Camera > Formats > Most Compatible."
-          : "This is a video. Send a still photo as a JPEG.";
+          : "This is a video. Upload a still photo as a JPEG.";
     }
     if (start.startsWith("%pdf")) {
-      return "This is a PDF document. Export the picture in it as a JPEG or PNG, and send that.";
+      return "This is a PDF document. Export the picture in it as a JPEG or PNG, and upload the new file.";
     }
     if (start.contains("<html") || start.contains("<!doctype html")) {
-      return "This is a web page. Save the picture itself as a JPEG or PNG, and send that.";
+      return "This is a web page. Save the picture itself as a JPEG or PNG, and upload the new file.";
     }
     if (start.contains("<svg")) {
-      return "This is an SVG drawing. Export it as a PNG, about 1,000 pixels wide, and send that.";
+      return "This is an SVG drawing. Export it as a PNG, about 1,000 pixels wide, and upload the new file.";
     }
     if (start.startsWith("gif8")) {
       return "This is a GIF picture, which cannot be read here." + again;
@@ -111,7 +111,7 @@ record PictureFile(String format, ByteBuffer picture, int width, int height, Byt
       return "This is a TIFF or RAW picture, which cannot be read here." + again;
     }
     if (start.startsWith("--") && start.contains("content-disposition")) {
-      return "This is a form. Send the picture's bytes alone, as curl --data-binary does.";
+      return "The request body is a form. Send only the picture's bytes, as curl --data-binary does.";
     }
     return "This file is not a JPEG, PNG or WebP picture. Choose a photo in one of these formats.";
   }

@@ -38,13 +38,13 @@ final class WebpFile {
         // The decoder paints some of these wrongly, and a small one can make it fill the heap.
         throw new PhotoRefused(
             Reason.OTHER_FORMAT,
-            "This WebP picture is lossless or transparent, and cannot be read here. Save it as a PNG, and send that.");
+            "This WebP picture is lossless or transparent, and cannot be read here. Save it as a PNG, and upload the new file.");
       } else if (PictureFile.has(file, at, "EXIF")) {
         exif = PictureFile.exif(file, data, length);
       } else if (PictureFile.has(file, at, "ANMF")) {
         throw new PhotoRefused(
             Reason.OTHER_FORMAT,
-            "This is a moving WebP picture. Save one frame as a JPEG or PNG, and send that.");
+            "This is an animated WebP picture. Save one frame as a JPEG or PNG, and upload the new file.");
       }
       at = data + length + length % 2;
     }
@@ -56,7 +56,7 @@ final class WebpFile {
           (long) width * height,
           "a WebP picture",
           PIXELS_MAX,
-          "Save it as a JPEG or PNG, and send that.");
+          "Save it as a JPEG or PNG, and upload the new file.");
     }
     return new PictureFile("webp", ByteBuffer.wrap(file, 0, (int) end), width, height, exif);
   }

@@ -48,8 +48,7 @@ record KeyedCertificate(PrivateKey key, List<X509Certificate> chain, Path keyFil
       throw new CertificateRefused(
           "the key in "
               + withKey.path()
-              + " is encrypted, and nobody can type its password when a front end starts:"
-              + " write an open one with openssl pkey -in OLD -out NEW");
+              + " is encrypted, and a front end cannot ask for its password: write an unencrypted copy with openssl pkey -in OLD -out NEW");
     }
     List<X509Certificate> certificates = certificates(withCertificates);
     for (X509Certificate certificate : certificates) {
@@ -63,7 +62,7 @@ record KeyedCertificate(PrivateKey key, List<X509Certificate> chain, Path keyFil
             + withKey.path()
             + " does not belong to the certificate in "
             + withCertificates.path()
-            + ": name the key that this certificate was requested with");
+            + ": specify the key that this certificate was requested with");
   }
 
   private static boolean has(PemFile file, boolean isKey) {
@@ -130,7 +129,7 @@ record KeyedCertificate(PrivateKey key, List<X509Certificate> chain, Path keyFil
       if (view != null
           && Stream.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE)
               .anyMatch(view.readAttributes().permissions()::contains)) {
-        LOG.warn("the private key {} is open to other users: run chmod o= on it", keyFile);
+        LOG.warn("the private key {} is accessible to other users: run chmod o= on it", keyFile);
       }
     } catch (IOException e) {
       // The file has just been replaced. The next one is looked at too.

@@ -72,7 +72,7 @@ record PemFile(Path path, List<Block> blocks) {
               + System.getProperty("user.name")
               + " may not read "
               + path
-              + ": give this user a copy, or the right to read it");
+              + ": give this user a copy, or permission to read it");
     } catch (IOException e) {
       throw new CertificateRefused("cannot read " + path + ": " + e.getMessage());
     }

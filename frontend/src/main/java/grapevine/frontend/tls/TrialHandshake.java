@@ -49,7 +49,7 @@ final class TrialHandshake {
         return;
       }
     }
-    throw new SSLException("the handshake does not end");
+    throw new SSLException("the test TLS handshake did not finish");
   }
 
   /** Takes one step, if there is one. */

@@ -123,7 +123,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     }
     if (reserved >= STREAMS_MAX || bytes > BYTES_MAX) {
       throw OpeningQueue.refusal(
-          "This front end has too many streams. Try another, or poll instead.");
+          "This front end has too many open streams. Try a different front end, or poll instead.");
     }
     customers.put(customerId, own + 1);
     reserved++;

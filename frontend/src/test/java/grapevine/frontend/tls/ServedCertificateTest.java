@@ -94,7 +94,7 @@ class ServedCertificateTest {
         chain,
         write("rsa", authority.issue(new HeldCertificate.Builder().rsa2048()).privateKeyPkcs1Pem()),
         "rsa does not belong to");
-    String locked = "is encrypted, and nobody can type its password";
+    String locked = "is encrypted, and a front end cannot ask for its password";
     assertRefused(chain, write("locked", block("ENCRYPTED PRIVATE KEY", "AAAA")), locked);
     assertRefused(
         chain,

@@ -123,10 +123,10 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
   private static String whyNot(OneTimeLink.Purpose purpose) {
     return switch (purpose) {
       case SET_UP ->
-          "The cluster has an operator already. Log in as one, or make a link with the purpose OPERATOR.";
+          "The cluster has an operator already. Log in as an operator, or create a link with the purpose OPERATOR.";
       case OWNER -> "The restaurant has an owner. Remove the owner first.";
       case OPERATOR, STAFF, RESET ->
-          "The link of this key has been used, or has ended. Ask with a new key.";
+          "The link created with this idempotency key was already used or is no longer valid. Repeat the request with a new key.";
     };
   }
 }

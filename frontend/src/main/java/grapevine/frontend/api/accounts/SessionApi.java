@@ -54,7 +54,7 @@ record SessionApi(
       if (!isThere
           || TextCleaner.length(name) > Bounds.NAME_CHARS
           || password.length() > Bounds.NOTE_CHARS) {
-        throw new IllegalArgumentException("name and password are required, and must not be long");
+        throw new IllegalArgumentException("name and password are required, and must not be too long");
       }
     }
 

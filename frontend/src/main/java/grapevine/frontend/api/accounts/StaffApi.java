@@ -78,13 +78,13 @@ record StaffApi(CallHandler calls) {
   private static void requirePossible(Account account, String restaurantId, StaffRole job) {
     if (job == StaffRole.DRIVER && account.role() != Role.COURIER) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/job", "A driver needs a courier's account. Send a driver's link.");
+          "/job", "A driver needs a courier account. Send the person an invitation link for drivers.");
     }
     if (job != null
         && job != StaffRole.DRIVER
         && !account.standingOrFirst().jobs().containsKey(restaurantId)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/job", "Managers and cooks join by a link. Send one.");
+          "/job", "Managers and cooks join through an invitation link. Send the person a link.");
     }
   }
 }

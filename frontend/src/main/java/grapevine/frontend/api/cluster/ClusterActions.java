@@ -53,11 +53,11 @@ record ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed f
       cut = cut == null ? List.of() : List.copyOf(cut);
       delayMillis = delayMillis == null ? Map.of() : delayMillis;
       if (cut.size() > PEERS_MAX || delayMillis.size() > PEERS_MAX) {
-        throw new IllegalArgumentException("at most " + PEERS_MAX + " peers");
+        throw new IllegalArgumentException("list at most " + PEERS_MAX + " peers");
       }
       for (Integer millis : delayMillis.values()) {
         if (millis == null || millis < 1 || millis > DELAY_MILLIS_MAX) {
-          throw new IllegalArgumentException("a delay is from 1 to " + DELAY_MILLIS_MAX + " ms");
+          throw new IllegalArgumentException("a delay must be from 1 to " + DELAY_MILLIS_MAX + " ms");
         }
       }
     }
@@ -120,7 +120,7 @@ record ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed f
   private static ReplicaPort.Answer failed(String name, Throwable failure) {
     if (ReplicaPort.isUnreached(failure)) {
       throw ProblemCode.NO_REPLICA_AVAILABLE.refused(
-          name + " cannot be reached. Nothing was changed. See its log, and start it again.");
+          name + " cannot be reached. Nothing was changed. Check the replica manager's log, and restart it.");
     }
     throw ProblemCode.OUTCOME_UNKNOWN.refused(
         name + " did not answer in time. Check GET /v1/cluster, and repeat if needed.");
@@ -134,6 +134,6 @@ record ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed f
       throw ProblemCode.CHAOS_OFF.refused();
     }
     throw ProblemCode.NO_REPLICA_AVAILABLE.refused(
-        name + " refused (" + answer.status() + "). Nothing was changed. See its log.");
+        name + " refused (" + answer.status() + "). Nothing was changed. Check the replica manager's log.");
   }
 }

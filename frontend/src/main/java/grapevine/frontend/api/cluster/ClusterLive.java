@@ -129,7 +129,7 @@ final class ClusterLive {
     boolean isKnown = places.stream().anyMatch(place -> Boolean.TRUE.equals(place.received));
     if (!isKnown) {
       throw ProblemCode.ORDER_UNKNOWN.refused(
-          "No replica manager that answers has this order. Check the id, or try again later.");
+          "No reachable replica manager has this order. Check the id, or try again later.");
     }
     boolean isEverywhere = places.stream().allMatch(place -> Boolean.TRUE.equals(place.received));
     return new OrderProgress(

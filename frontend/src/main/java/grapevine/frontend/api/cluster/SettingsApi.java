@@ -85,7 +85,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
             () ->
                 ProblemCode.FIELD_INVALID.refusedAt(
                     "/publicUrl",
-                    "Give the address of your site, such as https://order.example.org, with nothing behind the host's name."));
+                    "Enter the URL of your site, such as https://order.example.org, without a path."));
   }
 
   private static String mailFrom(String typed) {
@@ -103,9 +103,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
     if (months != null && (months < 0 || months > Settings.RETENTION_MONTHS_MAX)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/retentionMonths",
-          "Give 1 to "
-              + Settings.RETENTION_MONTHS_MAX
-              + " months, or 0 to keep personal data until somebody asks.");
+          "Enter 1 to " + Settings.RETENTION_MONTHS_MAX + " months, or 0 to keep personal data until its erasure is requested.");
     }
     return months;
   }
@@ -125,7 +123,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
                   && !isSet(changes.publicUrl(), old.publicUrl())) {
                 throw ProblemCode.FIELD_INVALID.refusedAt(
                     changes.mailFrom() == null ? "/publicUrl" : "/mailFrom",
-                    "Mails have links, so they need the site's public address. Give it in the settings, or leave mail off.");
+                    "E-mails contain links, so they need the site's public URL. Enter the URL in the settings, or leave e-mail off.");
               }
             });
   }

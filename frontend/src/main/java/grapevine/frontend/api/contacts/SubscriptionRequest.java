@@ -35,13 +35,13 @@ record SubscriptionRequest(
     Bounds.optional("districts", districts, Bounds.TEXT_CHARS);
     if ((purpose == PushSubscription.Purpose.KITCHEN) != (restaurantId != null)) {
       throw new InvalidFieldException(
-          "restaurantId", "restaurantId is required for KITCHEN, and only for that");
+          "restaurantId", "restaurantId is required for the purpose KITCHEN, and not allowed for other purposes");
     }
     if (postcode != null && districts != null) {
       throw new InvalidFieldException("districts", "districts cannot be combined with postcode");
     }
     if (purpose != PushSubscription.Purpose.COURIER && (postcode != null || districts != null)) {
-      throw new InvalidFieldException("purpose", "only COURIER can have a postcode or districts");
+      throw new InvalidFieldException("purpose", "postcode and districts are allowed only for the purpose COURIER");
     }
     if (withinMetres != null && postcode == null) {
       throw new InvalidFieldException("withinMetres", "withinMetres needs a postcode");
@@ -58,7 +58,7 @@ record SubscriptionRequest(
     String bare = urlSafe.replaceFirst("={1,2}$", "");
     if (!bare.matches("[\\w-]{" + (length * 4 + 2) / 3 + "}")) {
       throw new InvalidFieldException(
-          field, field + " must be " + length + " bytes in base64url, as the browser gives it");
+          field, field + " must be " + length + " bytes in base64url, exactly as the browser provides it");
     }
     return bare;
   }

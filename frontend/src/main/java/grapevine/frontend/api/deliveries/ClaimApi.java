@@ -63,7 +63,7 @@ record ClaimApi(CallHandler calls) {
             : found.terms().admit(call.viewer(), call.nowMillis());
     if (!isAdmitted) {
       CallerRights.requireApprovedCourier(call);
-      throw ProblemCode.NOT_ALLOWED.refused("This delivery is for the restaurant's own drivers.");
+      throw ProblemCode.NOT_ALLOWED.refused("Only the restaurant's own drivers can claim this delivery.");
     }
     boolean isMine = courier.equals(found.courier());
     if (!isMine && (found.service() != FulfilmentType.DELIVERY || found.status().isFinal())) {

@@ -67,7 +67,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     }
     if (read.districts().isEmpty() || read.districts().size() > OfferArea.DISTRICTS_MAX) {
       throw QueryParameters.refusal(
-          "Give 1 to " + OfferArea.DISTRICTS_MAX + " districts, like LS6, LS7.");
+          "Enter 1 to " + OfferArea.DISTRICTS_MAX + " postcode districts, like LS6, LS7.");
     }
     return call.whenOn(FeatureLevel.SIXTH).thenApply(ready -> OfferArea.of(read.districts()));
   }

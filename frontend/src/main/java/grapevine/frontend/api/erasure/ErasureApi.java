@@ -51,7 +51,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
                 .map(id -> Bounds.required("orderIds", id, Bounds.ID_CHARS).strip())
                 .toList();
         if (orderIds.isEmpty()) {
-          throw new InvalidFieldException("orderIds", "Name at least one order.");
+          throw new InvalidFieldException("orderIds", "Specify at least one order in orderIds.");
         }
       } else if (wholeCustomer != null) {
         throw new InvalidFieldException("orderIds", "wholeCustomer needs orderIds.");
@@ -71,7 +71,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
 
     @Override
     public String toString() {
-      return "a wish for an erasure";
+      return "erasure request";
     }
   }
 
@@ -158,7 +158,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
         throw ProblemCode.LOGIN_REQUIRED.refused("Log in to erase your account.");
       }
       if (operators.hasCredential(call)) {
-        throw ProblemCode.FIELD_INVALID.refusedAt("/account", "Name an account, or orderIds.");
+        throw ProblemCode.FIELD_INVALID.refusedAt("/account", "Specify either account or orderIds.");
       }
       return CompletableFuture.completedFuture(ownScope(call));
     }
@@ -179,15 +179,14 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
       throw ProblemCode.ERASURE_BLOCKED.refused(
           "This account owns "
               + String.join(", ", checked.takingOrders())
-              + ", which would go on taking orders. Take it off the lists first, or let an"
-              + " operator give it to another owner.");
+              + ", which would continue to take orders. Unlist the restaurant first, or ask an operator to transfer it to a different owner.");
     }
     // Whoever has the cluster's credential can create the next operator.
     if (checked.lastOperator()
         && scope.accountId().equals(call.viewer().accountId())
         && !operators.hasCredential(call)) {
       throw ProblemCode.ERASURE_BLOCKED.refused(
-          "No other operator was found. Invite one first, or let another operator erase you.");
+          "No other operator was found. Invite a second operator first, or ask another operator to erase your account.");
     }
     return force(call, scope)
         .thenCompose(done -> call.readBack(query(call, idOf(call))))

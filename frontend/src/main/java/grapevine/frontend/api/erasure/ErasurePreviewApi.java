@@ -55,7 +55,7 @@ record ErasurePreviewApi(CallHandler calls, OperatorRights operators) {
             .filter(id -> !id.isEmpty())
             .toList();
     if (account.isEmpty() == orderIds.isEmpty() || orderIds.size() > ORDERS_MAX) {
-      throw QueryParameters.refusal("Name either an account or 1 to " + ORDERS_MAX + " orders.");
+      throw QueryParameters.refusal("Specify either an account or 1 to " + ORDERS_MAX + " orders.");
     }
     return new ErasureQuery.FindScope(
         account.isEmpty() ? null : account, orderIds, parameters.flag("wholeCustomer"));

@@ -81,7 +81,7 @@ public final class PersonalDataApi {
     String account = parameters.text("account", Bounds.NAME_CHARS).map(String::strip).orElse(null);
     String order = parameters.text("order", Bounds.ID_CHARS).map(String::strip).orElse(null);
     if ((account != null && order != null) || "".equals(account)) {
-      throw QueryParameters.refusal("Name either an account or an order.");
+      throw QueryParameters.refusal("Specify either an account or an order.");
     }
     return calls.answer(
         request,
@@ -120,7 +120,7 @@ public final class PersonalDataApi {
               }
               if (!places.tryAcquire()) {
                 throw ProblemCode.TOO_MANY_REQUESTS.refused(
-                    "Other large exports are being made. Try again in a minute.");
+                    "Other large exports are in progress. Try again in a minute.");
               }
               call.request().giveUpPlace();
               return CompletableFuture.completedFuture(next)

@@ -44,7 +44,7 @@ public final class WatchApi {
   private static final int WATCHES_MAX = 16;
   private static final String WATCH = "watch";
   private static final String KINDS =
-      "A watch is order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES,"
+      "The parameter watch must be order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES,"
           + " districts:DISTRICTS, own:RESTAURANT, claimed, messages or messages:unread.";
 
   private final CallHandler calls;
@@ -104,7 +104,7 @@ public final class WatchApi {
   private CompletableFuture<Reply> changes(ApiRequest request) {
     List<String> names = request.parameters().all(WATCH);
     if (names.isEmpty() || names.size() > WATCHES_MAX || Set.copyOf(names).size() < names.size()) {
-      String rule = "Send watch 1 to " + WATCHES_MAX + " times, each time another. ";
+      String rule = "Send the parameter watch 1 to " + WATCHES_MAX + " times, each time with a different value. ";
       throw QueryParameters.refusal(rule + KINDS);
     }
     return open(request, names.stream().map(this::named).toList());
@@ -200,7 +200,7 @@ public final class WatchApi {
 
   private static CompletableFuture<WatchTarget> checkOwnOffers(ClusterCall call, String restaurantId) {
     CallerRights.require(
-        call, call.viewer().drivesFor(restaurantId), "This is for the restaurant's own drivers.");
+        call, call.viewer().drivesFor(restaurantId), "Only the restaurant's own drivers can do this.");
     return checkClaimed(call, 1)
         .thenApply(own -> new WatchTarget.RestaurantOffers(restaurantId, Watch.OFFERS_MAX));
   }

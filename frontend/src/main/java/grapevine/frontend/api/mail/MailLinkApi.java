@@ -145,7 +145,7 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   private static void require(boolean isValid) {
     if (!isValid) {
       throw ProblemCode.LINK_GONE.refused(
-          "This link is out of date, or not complete. Open the newest mail, and use the whole link.");
+          "This link is out of date or incomplete. Open the newest e-mail, and use the whole link.");
     }
   }
 }

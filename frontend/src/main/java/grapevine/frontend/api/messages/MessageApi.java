@@ -64,7 +64,7 @@ record MessageApi(CallHandler calls) {
     String with = parameters.text("with").orElse(null);
     if (with != null && (unread || TextCleaner.length(with) > Bounds.NAME_CHARS)) {
       throw QueryParameters.refusal(
-          "with must be the name of an account, and cannot be combined with unread.");
+          "The parameter 'with' must be the name of an account, and cannot be combined with unread.");
     }
     return calls.answer(
         request,

@@ -52,7 +52,7 @@ record OrderMessages(CallHandler calls) {
   private static SendMessage.Address address(String orderId, MessageQuery.FoundOrderRoles part) {
     if (part.actors().isEmpty()) {
       throw ProblemCode.NOT_ALLOWED.refused(
-          "Only the order's customer, restaurant and courier can write here, and nobody once the customer's data is erased.");
+          "Only the order's customer, restaurant and courier can send messages about it. Nobody can after the customer's data is erased.");
     }
     Role as = role(part.actors().get(0));
     return new SendMessage.Address(ThreadKind.ORDER, ThreadNames.ofOrder(orderId), null, orderId, as);

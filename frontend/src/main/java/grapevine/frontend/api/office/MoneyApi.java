@@ -190,7 +190,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
             ruled -> {
               if (!(ruled.result() instanceof ForcedResult.Done)) {
                 throw ProblemCode.NOT_FOUND.refused(
-                    "No order was paid to this account. Its first order starts the comparison.");
+                    "No order has been paid to this Stripe account. Reconciliation starts with its first order.");
               }
               return Reply.json(200, body);
             });

@@ -200,7 +200,7 @@ record CommandOrder(CallHandler calls) {
    */
   static RuntimeException tooEarly(Order order, OrderStatus first) {
     String detail =
-        "It is too early for this. The order is %s, and has to be %s first."
+        "It is too early for this step. The order is %s, and has to be %s first."
             .formatted(order.status(), first.publicName());
     return Problem.of(ProblemCode.ILLEGAL_MOVE, detail)
         .with("orderStatus", order.status())

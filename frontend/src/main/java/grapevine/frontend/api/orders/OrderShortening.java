@@ -35,7 +35,7 @@ final class OrderShortening {
   record Body(List<RemoveOrderItems.RemainingQuantity> lines, String reason) {
     Body {
       if (lines == null || lines.isEmpty()) {
-        throw new IllegalArgumentException("lines is required: what is left of which line");
+        throw new IllegalArgumentException("lines is required: the remaining quantity of each changed order line");
       }
       Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
     }
@@ -77,7 +77,7 @@ final class OrderShortening {
           : CommandOrder.refusal(ProblemCode.ILLEGAL_MOVE, order);
     }
     if (after.subtotalPence() == 0) {
-      throw invalid("Nothing would be left of the order. Cancel it instead.");
+      throw invalid("This would remove every dish from the order. Cancel the order instead.");
     }
     RemoveOrderItems facts =
         new RemoveOrderItems(

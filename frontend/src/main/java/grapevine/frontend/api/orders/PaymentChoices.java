@@ -63,7 +63,7 @@ public record PaymentChoices(List<PaymentMethod> possible, String whyNotOnline) 
 
   private String refusal(PaymentMethod method) {
     if (possible.isEmpty()) {
-      return "This restaurant has not said how it can be paid. Order without paymentMethod, and pay at the door.";
+      return "This restaurant has not set its payment methods. Order without paymentMethod, and pay at the door.";
     }
     String cause =
         method == PaymentMethod.ONLINE

@@ -92,7 +92,7 @@ record RefundApi(CallHandler calls) {
     return refusal(
         leftPence,
         leftPence == 0
-            ? "Nothing more can be refunded: all has gone back, or the order has "
+            ? "Nothing more can be refunded: the order is fully refunded, or it already has "
                 + PaymentRules.REFUNDS_MAX
                 + " refunds."
             : "At most " + Money.pounds(leftPence) + " can be refunded. Nothing was refunded.");
@@ -102,7 +102,7 @@ record RefundApi(CallHandler calls) {
     return refusal(
         0,
         order.isPaidOnline()
-            ? "The money is only held, and is taken when the food is ready. Shorten or cancel the order, or refund it then."
+            ? "The money is only held on the card, and is charged when the food is ready. Remove dishes or cancel the order, or refund it after the charge."
             : "The customer has paid nothing for this order that could be refunded.");
   }
 

@@ -83,8 +83,8 @@ final class WaitingOrderApi {
       return "This order has ended. Please order again.";
     }
     return found.order().isPaidOnline()
-        ? "This order is paid online already."
-        : "This order is to be paid at the door already.";
+        ? "This order has already been paid online."
+        : "This order is already set to be paid at the door.";
   }
 
   /** The call id names the span and the try, so the bound holds for all front ends together. */

@@ -70,7 +70,7 @@ public final class PhotoApi {
     long bytes = request.declaredBodyBytes().orElse(BYTES_MAX);
     if (bytes > BYTES_MAX) {
       throw ProblemCode.BODY_TOO_LARGE.refused(
-          "The file has more than 25 MB. Choose a smaller size, and send that.");
+          "The file is larger than 25 MB. Upload a smaller version of the photo.");
     }
     limits.enter(restaurantId, bytes);
     return request
@@ -93,7 +93,7 @@ public final class PhotoApi {
     PhotoSize size =
         PhotoSize.named(request.capture(1))
             .orElseThrow(
-                () -> ProblemCode.NOT_FOUND.refused("The sizes are small, medium and large."));
+                () -> ProblemCode.NOT_FOUND.refused("The photo size must be small, medium or large."));
     return cache
         .get(request.capture(0), size)
         .thenApply(

@@ -55,7 +55,7 @@ final class UploadLimits {
     long held = heldBytes.getOrDefault(restaurantId, 0L);
     if (allHeldBytes + bytes > HELD_BYTES_MAX || (held > 0 && held + bytes > SHARE_BYTES_MAX)) {
       throw ProblemCode.OVERLOADED.refused(
-          "Other photos are being made. Nothing was changed. Try again soon.");
+          "The server is busy processing other photos. Nothing was changed. Try again soon.");
     }
     doneNanos.put(restaurantId, now + aheadNanos + INTERVAL_NANOS);
     hold(restaurantId, bytes);

@@ -116,13 +116,13 @@ public record DishRequest(
     EditRefused.unless(
         !sent.isEmpty() && sent.size() <= Bounds.OPTION_CHOICES,
         pointer + "/choices",
-        "Give from 1 to " + Bounds.OPTION_CHOICES + " choices.");
+        "An option needs 1 to " + Bounds.OPTION_CHOICES + " choices.");
     int min = option.min == null ? 0 : option.min;
     int max = option.max == null ? sent.size() : option.max;
     EditRefused.unless(
         min >= 0 && min <= max && max >= 1 && min <= sent.size(),
         pointer + "/min",
-        "Between min and max choices are made: min from 0 to max, max from 1.");
+        "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
     String id = optionIds.unique(option.id == null ? name : option.id);
     List<Menu.Choice> choices = new ArrayList<>();
     for (int i = 0; i < sent.size(); i++) {
@@ -151,7 +151,7 @@ public record DishRequest(
     EditRefused.unless(
         !text.isEmpty() && TextCleaner.length(text) <= Bounds.NAME_CHARS,
         pointer,
-        "This is required, with at most " + Bounds.NAME_CHARS + " characters.");
+        "This field is required, and can have at most " + Bounds.NAME_CHARS + " characters.");
     return text;
   }
 
@@ -171,7 +171,7 @@ public record DishRequest(
       EditRefused.unless(
           sent.get(i) != null && known.contains(sent.get(i)),
           pointer + "/" + i,
-          "The allowed words are: " + String.join(", ", known) + ".");
+          "The allowed values are: " + String.join(", ", known) + ".");
     }
     return sent.stream().distinct().sorted().toList();
   }

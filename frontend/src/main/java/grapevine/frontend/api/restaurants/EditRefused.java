@@ -20,7 +20,7 @@ final class EditRefused {
       return now.orElse(null);
     }
     String text = sent.strip();
-    unless(TextCleaner.length(text) <= max, pointer, "This can have at most " + max + " characters.");
+    unless(TextCleaner.length(text) <= max, pointer, "This field can have at most " + max + " characters.");
     return text.isEmpty() ? null : text;
   }
 
@@ -28,7 +28,7 @@ final class EditRefused {
     unless(
         sent != null && sent >= 0 && sent <= Bounds.DISH_PENCE,
         pointer,
-        "This is required, from 0 to " + Bounds.DISH_PENCE + " pence.");
+        "This amount is required, and must be from 0 to " + Bounds.DISH_PENCE + " pence.");
     return sent;
   }
 }

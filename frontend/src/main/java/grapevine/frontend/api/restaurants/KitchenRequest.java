@@ -56,12 +56,12 @@ public final class KitchenRequest {
       unless(
           special.size() <= Bounds.SPECIAL_DATES,
           DATES,
-          "There can be at most " + Bounds.SPECIAL_DATES + " dates. Remove those that are past.");
+          "There can be at most " + Bounds.SPECIAL_DATES + " dates with special hours. Remove the dates that have passed.");
       int last = lastOrdersMinutes == null ? lastOrders(now) : lastOrdersMinutes;
       unless(
           last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
           "/lastOrdersMinutes",
-          "This must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
+          "This value must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
       return read(DATES, () -> parsed().with(special, last == 0 ? null : last));
     }
 
@@ -90,10 +90,10 @@ public final class KitchenRequest {
         unless(
             day.size() <= Bounds.SPANS_A_DAY,
             HOURS,
-            "A day can have at most " + Bounds.SPANS_A_DAY + " spans.");
+            "A day can have at most " + Bounds.SPANS_A_DAY + " opening periods.");
       }
       Optional<String> overlap = parsed.overlappingDay();
-      unless(overlap.isEmpty(), HOURS, "Two spans overlap on " + overlap.orElse("no day") + ".");
+      unless(overlap.isEmpty(), HOURS, "Two opening periods overlap on " + overlap.orElse("no day") + ".");
       return parsed;
     }
 
@@ -104,7 +104,7 @@ public final class KitchenRequest {
       unless(
           hours instanceof Map<?, ?> days && !days.isEmpty(),
           HOURS,
-          "List the days when it opens.");
+          "List the days when the restaurant opens.");
       return template(HOURS, (Map<?, ?>) hours);
     }
 
@@ -116,7 +116,7 @@ public final class KitchenRequest {
       unless(
           sent instanceof List<?> list && list.size() <= Bounds.SPANS_A_DAY,
           pointer,
-          "This must be a list of at most " + Bounds.SPANS_A_DAY + " spans, or a text.");
+          "A day's hours must be a list of at most " + Bounds.SPANS_A_DAY + " opening periods, or a string.");
       List<List<String>> spans = new ArrayList<>();
       for (Object span : (List<?>) sent) {
         String pointerOfSpan = pointer + "/" + spans.size();
@@ -125,7 +125,7 @@ public final class KitchenRequest {
                 && times.size() == 2
                 && times.stream().allMatch(String.class::isInstance),
             pointerOfSpan,
-            "A span must be two times such as [\"17:00\", \"00:30\"].");
+            "An opening period must be a start time and an end time, such as [\"17:00\", \"00:30\"].");
         List<?> times = (List<?>) span;
         spans.add(
             read(
@@ -158,7 +158,7 @@ public final class KitchenRequest {
     }
     if (until.equals(TOMORROW)) {
       Optional<Long> opening = hours.openingTomorrow(nowMillis);
-      unless(opening.isPresent(), "/until", "No opening is planned. Set the hours first.");
+      unless(opening.isPresent(), "/until", "The restaurant has no upcoming opening time. Set the opening hours first.");
       return opening.get();
     }
     long millis;
@@ -166,12 +166,12 @@ public final class KitchenRequest {
       millis = Rfc3339.toMillis(until);
     } catch (DateTimeException e) {
       throw ProblemCode.EDIT_INVALID.refusedAt(
-          "/until", "This must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
+          "/until", "This value must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
     }
     unless(
         millis > nowMillis && millis <= nowMillis + TimeUnit.DAYS.toMillis(Bounds.PAUSE_DAYS),
         "/until",
-        "This must be within the next " + Bounds.PAUSE_DAYS + " days.");
+        "This time must be within the next " + Bounds.PAUSE_DAYS + " days.");
     return millis;
   }
 
@@ -187,19 +187,19 @@ public final class KitchenRequest {
       unless(
           zones.size() <= Bounds.FEE_BANDS,
           "/zones",
-          "There can be at most " + Bounds.FEE_BANDS + " zones.");
+          "There can be at most " + Bounds.FEE_BANDS + " delivery zones.");
 
       for (int i = 0; i < zones.size(); i++) {
         Zone zone = zones.get(i);
         String pointer = "/zones/" + i;
-        unless(zone != null, pointer, "A zone needs fromMetres, a fee and a minimum.");
+        unless(zone != null, pointer, "A delivery zone needs fromMetres, a fee and a minimum order.");
         EditRefused.pence(pointer + "/extraFeePence", zone.extraFeePence());
         EditRefused.pence(pointer + "/minimumOrderPence", zone.minimumOrderPence());
         int before = i == 0 ? 0 : zones.get(i - 1).fromMetres();
         unless(
             zone.fromMetres() > before && zone.fromMetres() <= Bounds.DELIVERY_METRES,
             pointer + "/fromMetres",
-            "This must be more than in the zone before.");
+            "This distance must be greater than in the previous zone.");
       }
       return zones;
     }
@@ -209,17 +209,17 @@ public final class KitchenRequest {
       unless(
           bands != null && !bands.isEmpty() && bands.size() <= Bounds.FEE_BANDS,
           "/bands",
-          "Give from 1 to " + Bounds.FEE_BANDS + " bands.");
+          "Enter 1 to " + Bounds.FEE_BANDS + " delivery fee bands.");
       for (int i = 0; i < bands.size(); i++) {
         Band band = bands.get(i);
         String pointer = "/bands/" + i;
-        unless(band != null, pointer, "A band needs minimumAmountPence and feePence.");
+        unless(band != null, pointer, "A delivery fee band needs minimumAmountPence and feePence.");
         EditRefused.pence(pointer + "/minimumAmountPence", band.minimumAmountPence());
         EditRefused.pence(pointer + "/feePence", band.feePence());
         unless(
             i == 0 || band.minimumAmountPence() > bands.get(i - 1).minimumAmountPence(),
             pointer + "/minimumAmountPence",
-            "This must be more than in the band before.");
+            "This amount must be greater than in the previous band.");
       }
     }
   }

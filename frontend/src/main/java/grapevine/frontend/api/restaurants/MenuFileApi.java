@@ -182,15 +182,15 @@ final class MenuFileApi {
       case NO_PRICE_COLUMN ->
           "No column with prices was found. Add one, or choose it, like column=price=C.";
       case NOT_A_MENU ->
-          "No dishes were found in this file. Give a table with the columns Name and Price, or choose them, like column=name=A.";
+          "No dishes were found in this file. Upload a table with the columns Name and Price, or choose the columns, like column=name=A.";
       case OTHER_CURRENCY ->
-          "The prices are not in pounds, and nothing is converted. Write them in pounds, with £.";
+          "The prices are not in pounds, and currencies are not converted. Write the prices in pounds, with £.";
       case NO_SUCH_SHEET -> "The file has no such sheet. A dry run lists its sheets.";
       case NO_SUCH_COLUMN ->
-          "The file lacks a column that was chosen, or one was chosen twice. A dry run lists its columns.";
+          "A column that you chose is not in the file, or was chosen twice. A dry run lists its columns.";
       case TOO_LARGE -> "The file is too large. Split it, or remove what is not part of the menu.";
       case TOO_MANY_DISHES -> "A menu can have at most " + Bounds.MENU_DISHES + " dishes.";
-      case ENCODING_UNKNOWN -> "The letters of this file cannot be read. Save it as UTF-8.";
+      case ENCODING_UNKNOWN -> "The character encoding of this file cannot be read. Save the file as UTF-8.";
     };
   }
 

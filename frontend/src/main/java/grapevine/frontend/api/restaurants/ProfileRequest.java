@@ -56,7 +56,7 @@ public record ProfileRequest(
     }
     Optional<Postcode> parsed = Postcode.parse(postcode);
     EditRefused.unless(
-        parsed.isPresent(), "/postcode", "This is not a UK postcode. Write it like DH1 3LE.");
+        parsed.isPresent(), "/postcode", "This is not a UK postcode. Enter a postcode such as DH1 3LE.");
     return parsed;
   }
 
@@ -81,14 +81,14 @@ public record ProfileRequest(
         isByDistrict
             || (at != null && along != null && Math.abs(at) <= 90 && Math.abs(along) <= 180),
         "/postcode",
-        "Say where the restaurant is: give its postcode, or latitude and longitude.");
+        "Enter the restaurant's postcode, or its latitude and longitude.");
     boolean isDelivery = or(delivery, now.map(RestaurantProfile::delivery), true);
     boolean isCollection = or(collection, now.map(RestaurantProfile::collection), true);
     EditRefused.unless(
         isDelivery || isCollection, "/delivery", "Offer delivery, collection, or both.");
     String called =
         EditRefused.text("/name", name, now.map(RestaurantProfile::name), Bounds.NAME_CHARS);
-    EditRefused.unless(called != null, "/name", "Give the restaurant's name.");
+    EditRefused.unless(called != null, "/name", "Enter the restaurant's name.");
     return new RestaurantProfile(
         called,
         knownCuisines(now),
@@ -126,7 +126,7 @@ public record ProfileRequest(
   }
 
   private static int number(String pointer, int value, int max) {
-    EditRefused.unless(value >= 0 && value <= max, pointer, "This must be from 0 to " + max + ".");
+    EditRefused.unless(value >= 0 && value <= max, pointer, "This value must be from 0 to " + max + ".");
     return value;
   }
 
@@ -139,7 +139,7 @@ public record ProfileRequest(
             && cuisines.stream()
                 .allMatch(each -> each != null && TextCleaner.length(each) <= Bounds.NAME_CHARS),
         "/cuisines",
-        "Give at most " + Bounds.CUISINES + " cuisines.");
+        "Enter at most " + Bounds.CUISINES + " cuisines.");
     return cuisines.stream().map(String::strip).filter(each -> !each.isEmpty()).distinct().toList();
   }
 
@@ -176,7 +176,7 @@ public record ProfileRequest(
       EditRefused.unless(
           districts.size() <= Bounds.OUTCODES,
           pointer,
-          "Give at most " + Bounds.OUTCODES + " districts.");
+          "Enter at most " + Bounds.OUTCODES + " districts.");
     }
     return List.copyOf(districts);
   }

@@ -74,7 +74,7 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
     EditRefused.unless(
         vat.number() == null || vat.address() != null || kitchen.profile().address() != null,
         "/address",
-        "A VAT receipt needs your address, and your profile has none. Give it here.");
+        "A VAT receipt needs your address, and your profile has none. Enter the address here.");
     return vat;
   }
 
@@ -82,11 +82,11 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
     EditRefused.unless(
         rate != null && (rate.percent == null || Vat.PERCENTS.contains(rate.percent)),
         pointer + "/percent",
-        "A rate is 20, 5 or 0.");
+        "The VAT rate must be 20, 5 or 0.");
     EditRefused.unless(
         (rate.which != null) == (rate.of == Target.HEADING || rate.of == Target.DISH),
         pointer + "/which",
-        "Say which one for a heading or a dish, and only then.");
+        "'which' is required if the rate is for a heading or a dish, and not allowed otherwise.");
   }
 
   private static Collection<String> dishes(

@@ -67,7 +67,7 @@ public record TakingsApi(CallHandler calls) {
     BusinessDay to = day(parameters, "to", day(parameters, "from", today));
     Days days = new Days(day(parameters, "from", to), to);
     if (days.count() < 1 || days.count() > most) {
-      throw QueryParameters.refusal("to must be from 0 to " + (most - 1) + " days after from.");
+      throw QueryParameters.refusal("'to' must be 0 to " + (most - 1) + " days after 'from'.");
     }
     return days;
   }

@@ -51,7 +51,7 @@ record AddressExceptionApi(CallHandler calls, OperatorRights operators) {
         clean.add(OutboundDestination.exception(typed.get(i)));
       } catch (IllegalArgumentException e) {
         throw ProblemCode.FIELD_INVALID.refusedAt(
-            "/addresses/" + i, "Exception " + (i + 1) + " is wrong. " + e.getMessage());
+            "/addresses/" + i, "Address exception " + (i + 1) + " is not valid. " + e.getMessage());
       }
     }
     SetAddressAllowlist operation = new SetAddressAllowlist(List.copyOf(clean));

@@ -61,7 +61,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       url = Bounds.required("url", url, Webhook.URL_CHARS_MAX).strip();
       if (types != null && types.isEmpty()) {
-        throw new InvalidFieldException("types", "types must name at least one, or be left out for all");
+        throw new InvalidFieldException("types", "types must list at least one event type; leave it out to receive all types");
       }
       types =
           Bounds.list("types", types, EventType.values().length).stream()

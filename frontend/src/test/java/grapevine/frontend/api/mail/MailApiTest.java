@@ -468,7 +468,7 @@ class MailApiTest {
     assertThat(sent()).isEmpty();
     assertThat(done(ann.get(EMAIL)).path("mailIsOn").asBoolean()).isFalse();
     assertThat(ask(ann, ANN).refusal()).isEqualTo("409 MAIL_OFF");
-    assertThat(settings("{'mailFrom':'a@shop.example'}").text("detail")).contains("public address");
+    assertThat(settings("{'mailFrom':'a@shop.example'}").text("detail")).contains("public URL");
     assertThat(ann.put(EMAIL, body("ann.example.org")).text("pointer")).isEqualTo("/email");
     assertThat(done(ann.delete(EMAIL)).has("email")).isFalse();
   }

@@ -72,7 +72,7 @@ class ShortenedOrderTest {
   void what_makes_no_sense_is_refused_with_a_way_out() {
     command(owner, "accept", "");
     String none = ONE_LEFT.replace("\"quantity\":1", "\"quantity\":0");
-    assertThat(command(owner, "shorten", none).text("detail")).contains("Cancel it instead");
+    assertThat(command(owner, "shorten", none).text("detail")).contains("Cancel the order instead");
     assertThat(command(owner, "shorten", ONE_LEFT.replace("\"line\":0", "\"line\":1")).refusal())
         .isEqualTo("400 FIELD_INVALID");
     assertThat(command(owner, "shorten", "{\"lines\":[]}").refusal())

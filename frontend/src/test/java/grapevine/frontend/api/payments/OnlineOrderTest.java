@@ -148,7 +148,7 @@ class OnlineOrderTest {
   void it_is_too_late_for_the_door_after_a_hold_and_after_the_end() {
     String held = payments.held(ann);
     assertThat(ann.post(path(held) + "/pay-at-door", CASH).text("detail"))
-        .contains("paid online already");
+        .contains("already been paid online");
 
     String late = payments.waiting(ann);
     frontEnd.skipMillis(Checkout.PAY_MILLIS_MAX);

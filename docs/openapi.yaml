@@ -1,62 +1,66 @@
 # The contract of the public API. Every front end serves it as GET /openapi.json.
 #
-# To add an operation, add a path with its parameters, x-roles (explained below), the refusals that it can give
-# (components/responses lists their codes), and schemas that allow no undeclared fields. The tests check every request and
-# answer against this file, and each operation needs a test that succeeds. They also send the examples as all kinds of
-# callers. Do not use anchors or merge keys, because the file is converted to JSON.
+# To add an operation, add a path with an operationId, its parameters, x-roles (explained below), the errors that it can return
+# (components/responses lists their codes), and schemas that allow no undeclared fields. Then bind an endpoint to the operationId
+# with Router: the front end takes method, path and query parameters from this file, and does not start if an operation is unbound.
+#
+# The tests check every request and response against this file, and each operation needs a test in which it succeeds. The tests also
+# send the examples as every kind of caller. Do not use anchors or merge keys, because the file is converted to JSON.
 openapi: 3.1.0
 info:
   title: Grapevine
   version: 1.0.0
   summary: A food-ordering API whose clients always see their own writes
   description: |
-    **Causal tokens.** Every answer has a `Causal-Token`, which says what you have seen. Send the newest one with each request, to any
-    front end, and you never get older data. You can send several tokens, separated by commas. Browsers get the token as a cookie.
-    If a refusal's `code` begins with `TOKEN_`, repeat the request without the token. `TOKEN_DATA_LOST` means that the cluster was
-    restored from a backup that lacks your latest changes.
+    **Causal tokens.** Every response has a `Causal-Token`, which records the updates that you have seen. Send the newest token with each
+    request, to any front end, and you never get older data. You can send several tokens, separated by commas. Browsers get the token
+    as a cookie. If an error's `code` begins with `TOKEN_`, repeat the request without the token. `TOKEN_DATA_LOST` means that the
+    cluster was restored from a backup that lacks your latest changes.
 
-    **Identity.** The first answer contains `Grapevine-Guest`, as a header and a cookie. Send it with each request. If you have an
-    account, also send `Authorization: Bearer <session>` with the session from `POST /v1/sessions`.
+    **Identity.** The first response contains your guest id in `Grapevine-Guest`, as a header and a cookie. Send the id with each
+    request. If you have an account, also send `Authorization: Bearer <session>` with the session from `POST /v1/sessions`.
 
-    **Permissions.** `x-roles` lists who may call an operation. An example can have its own list.
+    **Permissions.** `x-roles` lists who may call an operation. A request example can override the list.
 
     | value | who |
     |---|---|
-    | `anybody` | everybody, also without an account |
+    | `anybody` | anyone, with or without an account |
     | `account` | all accounts |
-    | `RESTAURANT`, `COURIER`, `OPERATOR` | all accounts of this role |
-    | `approved-courier` | couriers who may take the deliveries that are offered to all |
-    | `its-customer` | who placed the order in the path. If it was placed with a login, the guest's id alone is not enough |
-    | `its-courier` | who has its delivery. If one of the restaurant's own people has it, the owner, managers and cooks too |
-    | `its-owner` | who owns the restaurant in the path, or the order's restaurant |
-    | `its-manager`, `its-cook`, `its-driver` | who has this job at that restaurant |
-    | `stripe` | whoever signs with a secret of `--stripe-webhook-secret-file` |
+    | `RESTAURANT`, `COURIER`, `OPERATOR` | all accounts with this role |
+    | `approved-courier` | couriers who may claim the deliveries that are offered to all couriers |
+    | `its-customer` | the customer who placed the order in the path. If the customer was logged in, the guest id alone is not enough |
+    | `its-courier` | the courier assigned to the order. If that is one of the restaurant's own staff, also the owner, managers and cooks |
+    | `its-owner` | the owner of the restaurant in the path, or of the order's restaurant |
+    | `its-manager`, `its-cook`, `its-driver` | staff with this job at that restaurant |
+    | `stripe` | requests that are signed with a secret from `--stripe-webhook-secret-file` |
     | `itself` | the account in the path |
 
-    Who has a credential that `security` names may call the operation too. Everybody else gets 401 without an account, and 403 with one.
-    But the operations of an order that need no account answer 404 to those who may not see the order.
+    A caller with a credential that is listed in `security` may also call the operation. Other callers get 401 if they are not logged in,
+    and 403 if they are. However, order operations that need no account return 404 to callers who may not see the order.
 
     **Idempotency.** A POST that writes needs an `Idempotency-Key`, such as a new UUID. If you repeat the request with the same key, at
-    any front end, it is done only once. The same key with a different request is refused.
+    any front end, it takes effect only once. Reusing a key for a different request is an error.
 
-    **Refusals** are `application/problem+json` with a stable `code`. The `detail` says what to do next. After 429, 503 and 507 nothing
-    was changed. After 500, 504 or a broken connection, repeat the same request with the same key. To order again after a 409 or 422, use
-    a new key.
+    **Errors** are `application/problem+json` with a stable `code`. The `detail` says what to do next. Status 429, 503 or 507 means
+    that nothing was changed. After 500, 504 or a broken connection, repeat the same request with the same idempotency key.
+    To order again after a 409 or 422, use a new key.
 
     **Compatibility.** A program written for this contract works with every later release: paths, parameters, fields and codes stay and
-    keep their meaning. Later releases may add some. So ignore fields that you do not know, and treat an unknown code by its status.
+    keep their meaning. Later releases may add new ones. So ignore fields that you do not know, and handle an unknown error code by its
+    HTTP status.
 
-    **HTTP.** Every answer has `X-Content-Type-Options: nosniff`, and all except the pages and their files have `Cache-Control: no-store`.
-    Event streams have `X-Accel-Buffering: no`, so that nginx passes each event on at once.
+    **HTTP.** Every response has `X-Content-Type-Options: nosniff`. All responses except the web pages and their files have
+    `Cache-Control: no-store`. Event streams have `X-Accel-Buffering: no`, so that nginx forwards each event immediately.
     Unknown paths get 404 `NOT_FOUND`, and unknown methods 405 `METHOD_NOT_ALLOWED` with `Allow`. HEAD works like GET, except for event
     streams. Bodies are JSON in UTF-8, with at most 64 KiB; a menu file may have 2 MiB. Unknown fields and unknown query parameters are refused.
     Control characters are dropped. All amounts are in pence.
 
-    **HTTPS.** A front end with a certificate also speaks HTTP/2, and its answers have `Strict-Transport-Security`. Sent there unencrypted
-    from another machine, GET and HEAD get a 307 to the same address with https, and all else 426 `HTTPS_REQUIRED`.
+    **HTTPS.** A front end with a certificate also speaks HTTP/2, and its responses have `Strict-Transport-Security`. If such a front end
+    gets an unencrypted request from another machine, it redirects GET and HEAD to the same URL with https (307), and refuses other
+    methods with 426 `HTTPS_REQUIRED`.
 
-    **CORS.** Only pages of the cluster's front ends may read answers from another origin, and only without cookies. OPTIONS gets 204 for
-    their preflight requests (`Access-Control-Request-Method`), and is refused otherwise.
+    **CORS.** Only pages served by the cluster's front ends may read responses across origins, and only without cookies. Their preflight
+    requests (OPTIONS with `Access-Control-Request-Method`) get 204. Any other OPTIONS request is refused.
 servers:
   - url: /
 security:
@@ -69,22 +73,22 @@ tags:
   - {name: kitchen, description: 'Settings of a restaurant: dishes, hours, pauses and delivery terms'}
   - {name: orders, description: 'Placing and following orders'}
   - {name: commands, description: Commands that change the status of an order}
-  - {name: payments, description: 'Ways of payment, paying online, and refunds'}
+  - {name: payments, description: 'Payment methods, online payments, and refunds'}
   - {name: scarce, description: 'Names, claims, limited portions and vouchers, which need a majority of the replica managers'}
   - {name: talk, description: 'Messages, notices and reviews'}
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
-  - {name: webhooks, description: 'Telling tills and fleets what happens to orders'}
-  - {name: mail, description: 'E-mail addresses, and the links in mails'}
-  - {name: privacy, description: 'Seeing and erasing personal data'}
-  - {name: office, description: 'What operators look for in the whole cluster'}
+  - {name: webhooks, description: 'Notifying tills and delivery fleets of order events'}
+  - {name: mail, description: 'E-mail addresses, and the links in e-mails'}
+  - {name: privacy, description: 'Exporting and erasing personal data'}
+  - {name: office, description: 'Cluster-wide searches and reports for operators'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
 paths:
   /v1/restaurants:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: Restaurants that deliver to a postcode, or are near it
-      description: If the position of the postcode is not known, the list has those that serve its district, without distances.
+      summary: List the restaurants that deliver to a postcode or are near it
+      description: If the postcode's coordinates are unknown, the list contains the restaurants that serve its district, without distances.
       x-roles: [anybody]
       parameters: [{$ref: '#/components/parameters/Postcode'}, {$ref: '#/components/parameters/Cuisine'},
         {$ref: '#/components/parameters/Search'}, {$ref: '#/components/parameters/OpenNow'}, {$ref: '#/components/parameters/Sort'},
@@ -109,9 +113,11 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [kitchen]
-      summary: Open a restaurant (accounts of the role RESTAURANT, operators)
+      summary: Create a restaurant (accounts with the role RESTAURANT, operators)
       x-roles: [RESTAURANT, OPERATOR]
-      description: An account of the role RESTAURANT becomes its owner. The restaurant is closed and has no dishes until they are set.
+      description: >-
+        If the caller has the role RESTAURANT, the caller becomes the owner. The new restaurant is closed and has no dishes until its hours and menu
+        are set.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -142,13 +148,13 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: Complete a postcode
+      summary: Autocomplete a postcode
       x-roles: [anybody]
-      description: For suggestions while a user types. Lists built-in postcodes and those that were looked up before.
+      description: Suggests postcodes while a user types. The list contains built-in postcodes and postcodes that were looked up before.
       parameters: [{$ref: '#/components/parameters/PostcodePrefix'}, {$ref: '#/components/parameters/Limit'}]
       responses:
         '200':
-          description: Postcodes in alphabetical order. There may be more.
+          description: Matching postcodes in alphabetical order. The list may be incomplete.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PostcodeList'}}}
@@ -163,11 +169,11 @@ paths:
     get:
       tags: [restaurants]
       summary: Look up a postcode
-      description: 404 also if only its position is not known. Searches and orders then take it by its district.
+      description: Also returns 404 if the postcode's coordinates are unknown. Searches and orders then use the postcode's district.
       x-roles: [anybody]
       responses:
         '200':
-          description: The position, with addresses if they are known.
+          description: The postcode's coordinates, and its addresses if they are known.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PostcodePlace'}}}
@@ -183,9 +189,9 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: One restaurant
+      summary: Get a restaurant
       x-roles: [anybody]
-      description: The rating is the average of its reviews. `distanceMetres` is null, because there is no postcode to measure from.
+      description: The rating is the average of the restaurant's reviews. `distanceMetres` is null, because there is no postcode to measure from.
       responses:
         '200':
           description: The restaurant.
@@ -203,7 +209,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: A restaurant's menu
+      summary: Get a restaurant's menu
       x-roles: [anybody]
       responses:
         '200':
@@ -222,7 +228,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [talk]
-      summary: A restaurant's reviews, newest first
+      summary: List a restaurant's reviews, newest first
       x-roles: [anybody]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
@@ -242,9 +248,9 @@ paths:
       {$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [talk]
-      summary: Answer a review in public (owner, managers, operators)
+      summary: Reply publicly to a review (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: A later answer replaces the first.
+      description: A later reply replaces the earlier one.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -255,7 +261,7 @@ paths:
             example: {text: Thank you!}
       responses:
         '200':
-          description: The review with its answer.
+          description: The review with the restaurant's reply.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PublicReview'}}}
@@ -277,9 +283,9 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: A restaurant's orders, newest first (owner, managers, cooks, operators)
+      summary: List a restaurant's orders, newest first (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: The last page is the one whose `nextCursor` is null.
+      description: '`nextCursor` is null on the last page.'
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OrdersStatus'}, {$ref: '#/components/parameters/Limit'},
         {$ref: '#/components/parameters/Cursor'}]
@@ -300,11 +306,12 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Follow a restaurant's orders live (owner, managers, cooks, operators)
+      summary: Stream a restaurant's orders (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: >-
-        Server-sent events `orders`. Each contains the first page of the list at this path without `/events`. An event is sent at the
-        start and after each change. Ids, comments and limits are the same as for an order's events. The stream ends with the session.
+        Sends server-sent events named `orders`. Each event contains the first page of the list at this path without `/events`. An event is sent when
+        the stream opens and after each change. Event ids, keep-alive comments and limits work as in `GET /v1/orders/{orderId}/events`. The stream
+        closes when the session ends.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OrdersStatus'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/LastEventId'}]
       responses:
@@ -324,14 +331,13 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Find orders by number, name, phone or dish, newest first (owner, managers, cooks, operators)
+      summary: Search orders by number, name, phone or dish, newest first (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
-      description: >-
-        Searches up to 2,000 orders. If there may be more matches, `nextCursor` continues after them.
+      description: One request searches up to 2,000 orders. If there may be more matches, `nextCursor` continues the search.
       parameters:
         - {name: q, in: query, required: true, schema: {type: string, minLength: 2, maxLength: 100}, example: KD471}
-        - {name: to, in: query, schema: {type: string, format: date}, description: 'Leaves out orders after this day'}
+        - {name: to, in: query, schema: {type: string, format: date}, description: Excludes orders after this day}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
@@ -350,7 +356,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Up to 31 days of orders as a CSV file (owner, managers, operators)
+      summary: Export up to 31 days of orders as a CSV file (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
@@ -371,7 +377,7 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: What a restaurant states about VAT (owner, managers, operators)
+      summary: Get a restaurant's VAT settings (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       responses:
@@ -389,10 +395,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: State the VAT number and the rates (owner, managers, operators)
+      summary: Set a restaurant's VAT number and rates (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: >-
-        It counts for the orders that are placed from now on. It needs no majority.
+      description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -423,11 +428,11 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: The restaurant of a cluster that is for one
+      summary: Get the restaurant of a single-restaurant cluster
       x-roles: [anybody]
       responses:
         '200':
-          description: Its id. In a marketplace the object is empty.
+          description: The restaurant's id. In a marketplace, the object is empty.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {type: object, additionalProperties: false, properties: {restaurantId: {type: string}}}}}
@@ -441,7 +446,7 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The link, colour and pictures of a restaurant's shop
+      summary: Get the URL, colour and pictures of a restaurant's shop page
       x-roles: [anybody]
       responses:
         '200':
@@ -457,8 +462,10 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Change a shop's address, colour, logo or cover (owner, managers, operators)
-      description: Only a new address needs a majority. Former addresses redirect, and no other shop gets them.
+      summary: Change a shop page's address, colour, logo or cover photo (owner, managers, operators)
+      description: >-
+        Only a change of address needs a majority of the replica managers. A shop's former addresses redirect to the new one, and are never given to a
+        different shop.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -492,7 +499,7 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [kitchen]
-      summary: Give a dish a photo that was uploaded (owner, managers, operators)
+      summary: Attach an uploaded photo to a dish (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -522,7 +529,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     delete:
       tags: [kitchen]
-      summary: Take the photo off a dish (owner, managers, operators)
+      summary: Remove a dish's photo (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -547,13 +554,13 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The takings of up to 366 days (owner, managers, operators)
+      summary: Get a restaurant's takings for up to 366 days (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
       responses:
         '200':
-          description: The sums of all completed orders.
+          description: The totals of all completed orders.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Takings'}}}
@@ -568,7 +575,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [talk]
-      summary: Write to all customers of a restaurant (owner, managers)
+      summary: Send a message to all customers of a restaurant (owner, managers)
       x-roles: [its-owner, its-manager]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -633,12 +640,12 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [accounts]
-      summary: A restaurant's managers, cooks and drivers (owner, managers, cooks, operators)
+      summary: List a restaurant's managers, cooks and drivers (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
-          description: The staff, by name.
+          description: The staff, sorted by name.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Staff'}}}
@@ -653,10 +660,9 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [accounts]
-      summary: Change somebody's job, or take a courier on as a driver (owner, operators)
+      summary: Change a staff member's job, or add a courier as a driver (owner, operators)
       x-roles: [its-owner, OPERATOR]
-      description: >-
-        Managers and cooks join by a link: see `POST /v1/links`.
+      description: 'Managers and cooks join through an invitation link: see `POST /v1/links`.'
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -686,10 +692,11 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     delete:
       tags: [accounts]
-      summary: Remove somebody from the staff (owner, operators)
+      summary: Remove a staff member (owner, operators)
       x-roles: [its-owner, OPERATOR]
       description: >-
-        The account stays. Its streams end, and within five seconds every front end refuses it the restaurant's data.
+        The person's account is not deleted. Its event streams close, and within five seconds every front end denies it access to the restaurant's
+        data.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -713,7 +720,7 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Who is offered a restaurant's deliveries (owner, managers, cooks, operators)
+      summary: Get the setting for who is offered a restaurant's deliveries (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -730,10 +737,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Choose who is offered the deliveries (owner, managers, operators)
+      summary: Choose who is offered a restaurant's deliveries (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: >-
-        It counts for the orders that are placed from now on. It needs no majority.
+      description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -767,7 +773,7 @@ paths:
       tags: [scarce]
       summary: Set how many portions of a dish are left (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: With a key, a retry does not bring back portions that were sold in between.
+      description: Send an idempotency key, so that a retry does not restore portions that were sold in the meantime.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -799,7 +805,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: All dishes of a restaurant, including those off the menu (owner, managers, cooks, operators)
+      summary: List all dishes of a restaurant, including those off the menu (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -852,7 +858,7 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: One dish (owner, managers, cooks, operators)
+      summary: Get a dish (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -872,7 +878,8 @@ paths:
       tags: [kitchen]
       summary: Edit a dish (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: Fields that you leave out keep their value. If two people edit a dish at the same time, the later edit wins completely.
+      description: >-
+        Fields that you leave out keep their value. If two people edit a dish at the same time, the later edit replaces the earlier one completely.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -906,7 +913,7 @@ paths:
       tags: [kitchen]
       summary: Set whether a dish is in stock (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: If two people change this at the same time, the later change wins.
+      description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -938,7 +945,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: What a restaurant says of itself, and where it delivers
+      summary: Get a restaurant's profile and delivery area
       x-roles: [anybody]
       responses:
         '200':
@@ -954,9 +961,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Change the profile (owner, managers, operators)
+      summary: Change a restaurant's profile (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: Fields that are absent or null keep their value. An empty text removes it.
+      description: Fields that are absent or null keep their value. An empty string removes a field's value.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -988,7 +995,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Whether a restaurant is on the lists (owner, managers, cooks, operators)
+      summary: Get whether a restaurant is listed in search results (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -1006,9 +1013,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Take a restaurant off the lists, or put it back (owner, managers, operators)
+      summary: List or unlist a restaurant (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: While it is off the lists, it takes no orders.
+      description: An unlisted restaurant takes no orders.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1040,35 +1047,38 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [kitchen]
-      summary: Read the menu out of a file (owner, managers, operators)
+      summary: Import a menu from a file (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: |
-        Takes exports of tills, shops and marketplaces, spreadsheets, lists made by hand, and web pages with schema.org data.
-        Everybody sees the whole import or nothing of it. Dishes keep their ids, and a file without changes changes nothing.
+      description: >-
+        Accepts exports from tills, online shops and marketplaces, as well as spreadsheets, hand-made lists, and web pages with schema.org data. The
+        import is atomic: clients see all of it or none of it. Dishes keep their ids, and importing an unchanged file changes nothing.
       security: [{session: []}]
       parameters:
         - {$ref: '#/components/parameters/OptionalKey'}
-        - {name: dryRun, in: query, schema: {type: boolean, default: false}, description: 'Only show what was understood. Otherwise the key is required.'}
-        - {name: prices, in: query, schema: {enum: [pounds, pence]}, description: 'What whole numbers mean, if the file does not say it'}
-        - {name: replace, in: query, schema: {type: boolean, default: false}, description: 'Take dishes that are not in the file off the menu'}
-        - {name: sheet, in: query, schema: {type: string}, description: 'The sheet to read: its name, or its number from 1. Otherwise the first with a menu'}
+        - {name: dryRun, in: query, schema: {type: boolean, default: false},
+          description: 'Only preview how the file is read. Unless this is true, an idempotency key is required.'}
+        - {name: prices, in: query, schema: {enum: [pounds, pence]},
+          description: 'Whether prices without decimals are pounds or pence, if the file does not say'}
+        - {name: replace, in: query, schema: {type: boolean, default: false}, description: Take dishes that are not in the file off the menu}
+        - {name: sheet, in: query, schema: {type: string},
+          description: 'The name of the sheet to read, or its number, starting at 1. The default is the first sheet that contains a menu'}
         - name: column
           in: query
           schema: {type: array, maxItems: 50, items: {type: string}}
-          description: |
-            Corrects what a column is taken for, like `name=Entry`, `price=D`, `heading=1` or `diet=none`. Before the `=` stands name, price,
-            heading, description, size, diet, allergens or available; behind it the column's number, name or letter. Repeat `price` for a
-            column for each size.
+          description: >-
+            Overrides how a column is interpreted, such as `name=Entry`, `price=D`, `heading=1` or `diet=none`. The part before `=` is name, price,
+            heading, description, size, diet, allergens or available. The part after it is the column's number, name or letter. If each size has its
+            own price column, repeat `price`.
       requestBody:
         required: true
-        description: The file, of at most 2 MiB and 1,000 dishes.
+        description: The menu file, with at most 2 MiB and 1,000 dishes.
         content:
           application/octet-stream:
             schema: {type: string, format: binary}
             example: "Dish,Price\nLeek pie,6.50\n"
       responses:
         '200':
-          description: What was imported, or for a dry run what was understood.
+          description: The result of the import. For a dry run, a preview of the result.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {anyOf: [{$ref: '#/components/schemas/Imported'}, {$ref: '#/components/schemas/MenuFile'}]}}}
@@ -1091,14 +1101,14 @@ paths:
       tags: [kitchen]
       summary: Upload a photo (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: |
-        Turns the picture upright, makes its sizes without any metadata, and puts them on two disks. The original is not kept.
-        Give the answer's picture to a dish or to the shop; an unused photo is deleted after some days. Repeating an upload is harmless.
+      description: >-
+        Rotates the photo upright, creates its sizes without metadata, and stores them on two replica managers. The original is not kept. Attach the
+        returned picture to a dish or to the shop page, because an unused photo is deleted after a few days. Repeating an upload is harmless.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
         required: true
-        description: A JPEG, PNG or WebP file of at most 25 MiB and 65 megapixels. Its content decides, and not its declared type.
+        description: A JPEG, PNG or WebP file of at most 25 MiB and 65 megapixels. The format is detected from the content, not from `Content-Type`.
         content:
           image/png:
             schema: {type: string, format: binary, description: The example is written in base64.}
@@ -1126,16 +1136,16 @@ paths:
   '/photos/{hash}/{size}':
     get:
       tags: [restaurants]
-      summary: A photo in one size
+      summary: Get a photo in one size
       x-roles: [anybody]
       security: [{}]
       parameters:
         - {name: hash, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$'}}
         - {name: size, in: path, required: true, schema: {enum: [small, medium, large]}, example: small,
-          description: 'small is a square of 240 pixels from the middle. medium fits into 720 pixels, and large into 1,440'}
+          description: 'small is a 240-pixel square cropped from the centre. medium fits into 720 pixels, and large into 1,440'}
       responses:
         '200':
-          description: The photo. It never changes.
+          description: The photo. The content at this URL never changes.
           headers: {Cache-Control: {required: true, schema: {const: 'public, max-age=31536000, immutable'}}}
           content: {image/jpeg: {schema: {type: string, format: binary}}}
         '404': {$ref: '#/components/responses/NoSuchFile'}
@@ -1146,7 +1156,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The menu as a file, which can be changed and imported again (owner, managers, operators)
+      summary: Export the menu as a file that can be edited and imported again (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{name: format, in: query, schema: {enum: [csv, json, xlsx], default: csv}}]
@@ -1171,7 +1181,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Opening hours (owner, managers, cooks, operators)
+      summary: Get a restaurant's opening hours (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -1191,7 +1201,7 @@ paths:
       tags: [kitchen]
       summary: Set the opening hours (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: If two people change this at the same time, the later change wins.
+      description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1222,9 +1232,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [kitchen]
-      summary: See how a line of opening hours is read
+      summary: Preview how a line of opening hours is parsed
       x-roles: [anybody]
-      description: Writes nothing.
+      description: This request changes nothing.
       requestBody:
         required: true
         content:
@@ -1233,7 +1243,7 @@ paths:
             example: {line: 'Tue-Sun 5pm-10:30pm, Fri Sat till 11pm'}
       responses:
         '200':
-          description: The week, or why the line cannot be read.
+          description: The weekly hours, or the reason why the line cannot be parsed.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/HoursReading'}}}
@@ -1250,7 +1260,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The current pause (owner, managers, cooks, operators)
+      summary: Get whether a restaurant has paused orders (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -1268,9 +1278,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Pause a restaurant, or end the pause (owner, managers, cooks, operators)
+      summary: Pause or resume a restaurant's orders (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: If two people change this at the same time, the later change wins.
+      description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1302,14 +1312,15 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: The quarters of an hour for which a restaurant takes orders
+      summary: List the 15-minute time slots for which a restaurant takes orders
       x-roles: [anybody]
       parameters:
-        - {name: date, in: query, schema: {type: string, format: date}, description: 'A date in London, at most 14 days ahead. Default: today'}
-        - {name: postcode, in: query, schema: {type: string}, description: 'Where the food is delivered to. Leave it out for COLLECTION.'}
+        - {name: date, in: query, schema: {type: string, format: date},
+          description: 'A date in London time, at most 14 days ahead. The default is today'}
+        - {name: postcode, in: query, schema: {type: string}, description: The delivery postcode. Leave it out for COLLECTION.}
       responses:
         '200':
-          description: The quarters that have a place. None if the restaurant does not offer the service, or does not deliver there.
+          description: The time slots that are not full. Empty if the restaurant does not offer the service, or does not deliver to the postcode.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Slots'}}}
@@ -1322,9 +1333,11 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [scarce]
-      summary: Limit the orders for each quarter of an hour (owner, managers, operators)
+      summary: Limit the number of orders per 15-minute time slot (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: Open orders count, also those from before the limit. An order that comes to nothing gives its place back.
+      description: >-
+        All open orders count towards the limit, including those placed before it was set. An order that ends without being completed frees its place
+        in the slot.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1356,7 +1369,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Delivery terms (owner, managers, cooks, operators)
+      summary: Get a restaurant's delivery terms (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
@@ -1376,7 +1389,7 @@ paths:
       tags: [kitchen]
       summary: Set the delivery terms (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: If two people change this at the same time, the later change wins.
+      description: If two people change this setting at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -1409,7 +1422,7 @@ paths:
       tags: [restaurants]
       summary: Price a basket
       x-roles: [anybody]
-      description: Writes nothing. If the basket cannot be ordered, the quote lists the issues.
+      description: This request changes nothing. If the basket cannot be ordered, the quote lists the issues.
       requestBody:
         required: true
         content:
@@ -1439,7 +1452,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [restaurants]
-      summary: Your favourite restaurants, newest first
+      summary: List your favourite restaurants, newest first
       x-roles: [anybody]
       description: '`distanceMetres` is null, because there is no postcode to measure from.'
       responses:
@@ -1466,7 +1479,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
       responses:
         '200':
-          description: The restaurant is a favourite.
+          description: The restaurant is now one of your favourites.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Favourite'}}}
@@ -1489,7 +1502,7 @@ paths:
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
-          description: The restaurant is not a favourite.
+          description: The restaurant is no longer one of your favourites.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Favourite'}}}
@@ -1506,12 +1519,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [accounts]
-      summary: Your saved delivery addresses
+      summary: List your saved delivery addresses
       x-roles: [account]
       security: [{session: []}]
       responses:
         '200':
-          description: The addresses, the one that was saved last first.
+          description: The saved addresses, most recently saved first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
@@ -1525,7 +1538,7 @@ paths:
       summary: Save a delivery address
       x-roles: [account]
       security: [{session: []}]
-      description: It replaces a saved address with the same lines and postcode. An account can keep 10.
+      description: The address replaces a saved address with the same lines and postcode. An account can save 10 addresses.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1535,7 +1548,7 @@ paths:
             example: {name: Ann Lee, line1: 1 North Road, postcode: DH1 3LE, phone: 0191 496 0000}
       responses:
         '200':
-          description: All addresses, this one first.
+          description: All saved addresses, with the new one first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
@@ -1561,7 +1574,7 @@ paths:
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
-          description: The addresses that are left. An unknown id changes nothing.
+          description: The remaining addresses. An unknown id changes nothing.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
@@ -1577,11 +1590,11 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [talk]
-      summary: Your push subscriptions
+      summary: List your push subscriptions
       x-roles: [anybody]
       responses:
         '200':
-          description: The subscriptions, the newest first.
+          description: The subscriptions, newest first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PushSubscriptions'}}}
@@ -1592,12 +1605,13 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [talk]
-      summary: Let a browser get push messages
+      summary: Subscribe a browser to push notifications
       x-roles: [anybody]
       description: >-
-        The endpoint must be public and use https, unless an operator has named an exception. The same endpoint, purpose and restaurant
-        replace a subscription. A person has at most 10, and a new one replaces the oldest. An account's subscription ends with the
-        session that made it. A customer is also told of orders that are open already, but not of their earlier steps.
+        The endpoint must be a public https URL, unless an operator has added an address exception for it. A subscription replaces an earlier one with
+        the same endpoint, purpose and restaurant. A person can have 10 subscriptions; after that, a new one replaces the oldest. An account's
+        subscription ends with the session that created it. A customer is also notified about orders that are already open, but not about their
+        earlier status changes.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1635,12 +1649,12 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     delete:
       tags: [talk]
-      summary: End a push subscription
+      summary: Delete a push subscription
       x-roles: [anybody]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
-          description: The subscriptions that are left. An unknown id changes nothing.
+          description: The remaining subscriptions. An unknown id changes nothing.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PushSubscriptions'}}}
@@ -1659,8 +1673,8 @@ paths:
       summary: Place an order
       x-roles: [anybody]
       description: >-
-        If you send no identity, a new guest is derived from the key, so that a retry is the same guest. The order gets the current
-        price. With `expectedTotalPence`, it is refused if the total is different.
+        If you send no identity, a new guest id is derived from the idempotency key, so that a retry comes from the same guest. The order is placed at
+        the current price. If you send `expectedTotalPence` and the total is different, the order is refused.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1671,7 +1685,7 @@ paths:
               deliverTo: {name: Ada, line1: 1 Stockton Road, phone: 0191 334 2000}, expectedTotalPence: 2035}
       responses:
         '200':
-          description: The order was already placed with this key. This is its current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
@@ -1696,9 +1710,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       tags: [orders]
-      summary: Your own orders, newest first
+      summary: List your own orders, newest first
       x-roles: [anybody]
-      description: An order for later stands where the kitchen has to see it.
+      description: A scheduled order is sorted by the time at which the kitchen has to see it.
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -1715,9 +1729,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [kitchen]
-      summary: Enter an order for a caller, accepted at once (owner, managers, cooks, operators)
+      summary: Enter a telephone order, which is accepted immediately (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: Opening hours, a pause and the minimum order do not apply. `deliverTo` is required, also for a collection.
+      description: Opening hours, a pause and the minimum order do not apply to telephone orders. `deliverTo` is required, even for collection.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1728,7 +1742,7 @@ paths:
             example: {restaurantId: vine, service: COLLECTION, lines: [{itemId: chana, quantity: 2}], deliverTo: {name: Ada, phone: 0191 334 2000}}
       responses:
         '200':
-          description: The order was already placed with this key. This is its current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
@@ -1759,7 +1773,7 @@ paths:
       tags: [kitchen]
       summary: Price a telephone order (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
-      description: Writes nothing.
+      description: This request changes nothing.
       security: [{session: []}]
       requestBody:
         required: true
@@ -1789,7 +1803,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: One order, for its customer, restaurant and courier, and operators
+      summary: Get an order (its customer, restaurant and courier, operators)
       x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier, OPERATOR]
       responses:
         '200': {$ref: '#/components/responses/Order'}
@@ -1804,9 +1818,9 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: An order's receipt, for its customer and restaurant, and operators
+      summary: Get an order's receipt (its customer and restaurant, operators)
       x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
-      description: The page `/receipt#ORDER` prints it.
+      description: The page `/receipt#ORDER` shows the receipt for printing.
       responses:
         '200':
           description: The receipt. Until the order is completed and paid, its `kind` is ORDER_SUMMARY.
@@ -1825,9 +1839,9 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Your order as a new basket
+      summary: Turn one of your orders into a new basket
       x-roles: [its-customer]
-      description: '`request` is a body for `POST /v1/quotes`. `missing` lists what is no longer on the menu.'
+      description: '`request` is a body for `POST /v1/quotes`. `missing` lists the dishes and choices that are no longer on the menu.'
       responses:
         '200':
           description: The basket.
@@ -1845,12 +1859,12 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Follow an order live
+      summary: Stream an order's changes
       x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier, OPERATOR]
       description: >-
-        Server-sent events `order`. Each contains the whole order, and its id is a causal token. To resume the stream at any front end,
-        send the last id as `Last-Event-ID`. Each customer can have eight streams. If nothing changes, a comment is sent every ten
-        seconds.
+        Sends server-sent events named `order`. Each event contains the whole order, and its id is a causal token. To resume the stream at any front
+        end, send the last id as `Last-Event-ID`. Each customer can have eight open streams. If nothing changes, a keep-alive comment is sent every
+        ten seconds.
       parameters: [{$ref: '#/components/parameters/LastEventId'}]
       responses:
         '200':
@@ -1869,7 +1883,7 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [talk]
-      summary: Messages about an order
+      summary: List the messages about an order
       x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier, OPERATOR]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
@@ -1886,7 +1900,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [talk]
-      summary: Write a message about an order (customer, restaurant, courier)
+      summary: Send a message about an order (customer, restaurant, courier)
       x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1920,7 +1934,7 @@ paths:
       tags: [talk]
       summary: Review a completed order (customer)
       x-roles: [its-customer]
-      description: An order has one review. A later one replaces it.
+      description: An order has one review. A later review replaces the earlier one.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
         required: true
@@ -1965,10 +1979,11 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [commands]
-      summary: Give an accepted delivery to one of the restaurant's drivers, or take it out yourself (restaurant)
+      summary: Assign an accepted delivery to one of the restaurant's drivers, or to yourself (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
       description: >-
-        It needs no majority, and wins over a courier's claim. Without a body, the caller delivers.
+        The assignment overrides a courier's claim, and does not need a majority of the replica managers. Without a body, the delivery is assigned to
+        the caller.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/HandOver'}}}
@@ -1992,13 +2007,12 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [payments]
-      summary: How a restaurant can be paid
+      summary: Get a restaurant's payment methods
       x-roles: [anybody]
-      description: >-
-        Only operators see `account`.
+      description: Only operators see the field `account`.
       responses:
         '200':
-          description: How the restaurant can be paid.
+          description: The restaurant's payment methods.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
@@ -2010,10 +2024,11 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [payments]
-      summary: State how customers can pay (owner, managers, operators)
+      summary: Set a restaurant's payment methods (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       description: >-
-        At least one way is at the door. It counts for the orders that are placed from now on. It needs no majority.
+        At least one method must be a payment at the door. The methods apply to orders that are placed from now on. This request does not need a
+        majority of the replica managers.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2024,7 +2039,7 @@ paths:
             example: {methods: [CASH, CARD_AT_DOOR, ONLINE]}
       responses:
         '200':
-          description: How the restaurant can be paid.
+          description: The restaurant's payment methods.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
@@ -2045,10 +2060,11 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [payments]
-      summary: Name a restaurant's Stripe Connect account (operators)
+      summary: Set a restaurant's Stripe Connect account (operators)
       x-roles: [OPERATOR]
       description: >-
-        The restaurant's new orders are paid to it. Without one, a single business uses the key's own account.
+        The restaurant's new orders are paid into this account. A single-restaurant cluster without a Connect account uses the account that the Stripe
+        API key belongs to.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2059,7 +2075,7 @@ paths:
             example: {account: acct_demo}
       responses:
         '200':
-          description: How the restaurant can be paid.
+          description: The restaurant's payment methods.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
@@ -2080,11 +2096,11 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [payments]
-      summary: Pay a waiting order at the door instead (customer)
+      summary: Switch an order that awaits online payment to payment at the door (customer)
       x-roles: [its-customer]
       description: >-
-        The order goes to the kitchen at once. This needs neither Stripe nor a majority. If money is held all the same, it is released.
-        Repeating it returns 200 and changes nothing.
+        The order goes to the kitchen immediately. This request needs neither Stripe nor a majority of the replica managers. If money is held on the
+        customer's card anyway, the hold is released. Repeating the request returns 200 and changes nothing.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -2112,11 +2128,11 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [payments]
-      summary: Have the cluster ask Stripe about a waiting order (customer)
+      summary: Make the cluster ask Stripe whether an order has been paid (customer)
       x-roles: [its-customer]
       description: >-
-        Send it when the customer returns from Stripe's page. The answer is the order as it is now; its stream shows what Stripe says.
-        Stripe is asked at most three times in 15 seconds. The body is optional.
+        Send this request when the customer returns from Stripe's payment page. The response is the order's current state; Stripe's result arrives on
+        the order's event stream. The cluster asks Stripe at most three times in 15 seconds. The body is optional.
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
       responses:
@@ -2138,11 +2154,11 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [payments]
-      summary: Give money back (owner, operators)
+      summary: Refund an order (owner, operators)
       x-roles: [its-owner, OPERATOR]
       description: >-
-        Money that was taken online goes back through Stripe. For an order that was paid at the door, this records what the restaurant
-        gives back itself. A retry with the same key refunds once. It needs a majority.
+        An online payment is refunded through Stripe. For an order that was paid at the door, this request records a refund that the restaurant pays
+        itself. A retry with the same idempotency key refunds only once. This request needs a majority of the replica managers.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -2170,10 +2186,9 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [payments]
-      summary: Say that a failed refund was repaid in another way (owner, operators)
+      summary: Mark a failed refund as repaid by other means (owner, operators)
       x-roles: [its-owner, OPERATOR]
-      description: >-
-        Repeating it returns 200 and changes nothing. It needs a majority. The body is optional.
+      description: Repeating the request returns 200 and changes nothing. It needs a majority of the replica managers. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
@@ -2194,13 +2209,13 @@ paths:
   /v1/stripe/events:
     post:
       tags: [payments]
-      summary: Take one of Stripe's events (Stripe)
+      summary: Receive a webhook event from Stripe (Stripe)
       x-roles: [stripe]
       description: >-
-        The cluster takes only ids from the event, and then asks Stripe. So events may be repeated, late or lost. A front end without
-        `--stripe-webhook-secret-file` refuses all. Stripe sends an event again after any answer but 200.
+        The cluster reads only the ids in the event, and then fetches the current state from Stripe. So repeated, late or lost events do no harm. A
+        front end without `--stripe-webhook-secret-file` refuses all events. Stripe retries an event after any response other than 200.
       security: [{}]
-      parameters: [{name: Stripe-Signature, in: header, description: The time and the signatures of the body, schema: {type: string}}]
+      parameters: [{name: Stripe-Signature, in: header, description: The timestamp and the signatures of the body, schema: {type: string}}]
       requestBody:
         required: true
         content:
@@ -2209,7 +2224,7 @@ paths:
             example: {id: evt_1, object: event, type: customer.created, data: {object: {id: cus_1, object: customer}}}
       responses:
         '200':
-          description: The event was taken, or is of no interest.
+          description: The event was accepted, or ignored as irrelevant.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
@@ -2224,10 +2239,10 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [commands]
-      summary: Take a delivery back from whoever has it, until it is picked up (restaurant)
+      summary: Unassign a delivery from its courier or driver, before pick-up (restaurant)
       x-roles: [its-owner, its-manager, its-cook]
       description: >-
-        It is offered again. If a courier has claimed it, this needs a majority. The body is optional.
+        The delivery is offered again. If a courier has claimed it, this request needs a majority of the replica managers. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
@@ -2250,10 +2265,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: The deliveries that you have finished, newest first (couriers)
+      summary: List the deliveries that you have finished, newest first (couriers)
       x-roles: [COURIER]
-      description: >-
-        They have their tips, but no name, address or note.
+      description: Finished deliveries include the tip, but not the customer's name, address or notes.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
@@ -2272,12 +2286,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Available deliveries, or your own (couriers)
+      summary: List available deliveries, or your own (couriers)
       x-roles: [COURIER]
       description: >-
-        Only approved couriers see what is offered to all. With `restaurantId`, its own drivers see all that it offers.
-        Available deliveries do not show name, address and notes. With `postcode`, the list has those whose restaurant is within
-        `withinMetres`, the nearest first. The last page is the one whose `nextCursor` is null.
+        Only approved couriers see the deliveries that are offered to all couriers. With `restaurantId`, that restaurant's own drivers see all
+        deliveries that it offers. Available deliveries do not show the customer's name, address or notes. With `postcode`, the list contains the
+        deliveries whose restaurant is within `withinMetres`, nearest first. `nextCursor` is null on the last page.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Mine'}, {$ref: '#/components/parameters/OfRestaurant'},
         {$ref: '#/components/parameters/AroundPostcode'}, {$ref: '#/components/parameters/WithinMetres'}, {$ref: '#/components/parameters/Districts'},
@@ -2300,12 +2314,13 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Follow orders and lists live, change by change
+      summary: Stream incremental changes to orders and lists
       x-roles: [its-customer, account]
       description: >-
-        Server-sent events for up to 16 things. Each watch begins with a `list`, or with `messages`. Then `order`, `gone` and `more` say
-        what has changed. Events that are sent together share one id, which is a causal token. A watch needs the same rights as the GET of
-        the same thing. If one is refused, the problem names it as `watch`. The stream ends when a right or the session does.
+        Sends server-sent events for up to 16 watches, each of which is an order or a list. Each watch starts with a `list` event, or with a
+        `messages` event. After that, the events `order`, `gone` and `more` describe the changes. Events that are sent together share one id, which is
+        a causal token. A watch needs the same permissions as a GET of the same order or list. If a watch is refused, the problem document names it in
+        `watch`. The stream closes when the caller loses a permission or the session ends.
       parameters: [{$ref: '#/components/parameters/Watch'}, {$ref: '#/components/parameters/LastEventId'}]
       responses:
         '200':
@@ -2327,11 +2342,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Follow available deliveries, or your own, live (couriers)
+      summary: Stream available deliveries, or your own (couriers)
       x-roles: [COURIER]
       description: >-
-        Server-sent events `deliveries`. Each contains the first page of the list at this path without `/events`. An event is sent at the
-        start and after each change. Ids, comments and limits are the same as for an order's events. The stream ends with the session.
+        Sends server-sent events named `deliveries`. Each event contains the first page of the list at this path without `/events`. An event is sent
+        when the stream opens and after each change. Event ids, keep-alive comments and limits work as in `GET /v1/orders/{orderId}/events`. The
+        stream closes when the session ends.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Mine'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/LastEventId'}]
       responses:
@@ -2410,11 +2426,11 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       tags: [scarce]
-      summary: All issued vouchers with their uses, newest first (operators)
+      summary: List all issued vouchers and their uses, newest first (operators)
       x-roles: [OPERATOR]
-      description: Vouchers that were issued below feature level 6 are found only by their code.
+      description: Vouchers that were issued while the cluster was below feature level 6 are not listed; look them up by their code.
       security: [{session: []}, {clusterCredential: []}]
-      parameters: [{name: code, in: query, description: Finds only this voucher, schema: {type: string, maxLength: 100}},
+      parameters: [{name: code, in: query, description: Returns only the voucher with this code, schema: {type: string, maxLength: 100}},
         {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -2430,13 +2446,13 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
 
   '/v1/vouchers/{code}':
-    parameters: [{name: code, in: path, required: true, description: 'Case and dashes do not matter', schema: {$ref: '#/components/schemas/Id'}},
+    parameters: [{name: code, in: path, required: true, description: The voucher code. Case and dashes are ignored, schema: {$ref: '#/components/schemas/Id'}},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     delete:
       tags: [scarce]
-      summary: End a voucher (its restaurant's owner and managers, operators)
+      summary: Deactivate a voucher (its restaurant's owner and managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
-      description: Orders that have it keep it, and its code stays taken.
+      description: Orders that already use the voucher keep their discount. The voucher's code cannot be issued again.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -2460,7 +2476,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [scarce]
-      summary: Issue a voucher that only this restaurant takes (owner, managers, operators)
+      summary: Issue a voucher that is valid only at this restaurant (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2491,7 +2507,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       tags: [scarce]
-      summary: A restaurant's vouchers with their uses, newest first (owner, managers, operators)
+      summary: List a restaurant's vouchers and their uses, newest first (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
@@ -2513,7 +2529,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [talk]
-      summary: The notice board
+      summary: List the notices on the public notice board
       x-roles: [anybody]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
@@ -2529,7 +2545,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [talk]
-      summary: Post a notice (everybody)
+      summary: Post a notice (anyone)
       x-roles: [anybody]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -2558,7 +2574,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [talk]
-      summary: Your inbox, or your conversation with another account
+      summary: List your inbox, or your conversation with another account
       x-roles: [account]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Unread'}, {$ref: '#/components/parameters/With'},
@@ -2577,7 +2593,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [talk]
-      summary: Write to an account
+      summary: Send a message to an account
       x-roles: [account]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2608,11 +2624,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [talk]
-      summary: Follow your inbox live
+      summary: Stream your inbox
       x-roles: [account]
       description: >-
-        Server-sent events `messages`. Each contains the first page of the list at this path without `/events`. An event is sent at the
-        start and after each change. Ids, comments and limits are the same as for an order's events. The stream ends with the session.
+        Sends server-sent events named `messages`. Each event contains the first page of the list at this path without `/events`. An event is sent
+        when the stream opens and after each change. Event ids, keep-alive comments and limits work as in `GET /v1/orders/{orderId}/events`. The
+        stream closes when the session ends.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Unread'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/LastEventId'}]
       responses:
@@ -2642,7 +2659,7 @@ paths:
             example: {ids: [m-24]}
       responses:
         '200':
-          description: The messages that are now read.
+          description: The messages that are now marked as read.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/MessageIds'}}}
@@ -2660,7 +2677,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [talk]
-      summary: Write to all couriers (operators)
+      summary: Send a message to all couriers (operators)
       x-roles: [OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2691,17 +2708,16 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [office]
-      summary: Find restaurants by name, address, phone, postcode or id (operators)
+      summary: Search restaurants by name, address, phone, postcode or id (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: >-
-        A page looks at up to 1,000 restaurants, also those that are off the lists.
+      description: Each page scans up to 1,000 restaurants, including unlisted ones.
       parameters:
         - {$ref: '#/components/parameters/Said'}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
-          description: What was found.
+          description: A page of search results.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SoughtRestaurants'}}}
@@ -2715,18 +2731,17 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [office]
-      summary: Find accounts by a part of their name, and couriers by their approval (operators)
+      summary: Search accounts by part of their name, and couriers by approval status (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: >-
-        A page looks at up to 1,000 accounts, the one that changed last first. Deleted accounts are left out.
+      description: Each page scans up to 1,000 accounts, most recently changed first. Deleted accounts are excluded.
       parameters:
         - {$ref: '#/components/parameters/Said'}
-        - {name: approval, in: query, description: WAITING leaves out own drivers, schema: {enum: [APPROVED, WAITING, WITHDRAWN]}}
+        - {name: approval, in: query, description: WAITING excludes restaurants' own drivers, schema: {enum: [APPROVED, WAITING, WITHDRAWN]}}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
-          description: What was found.
+          description: A page of search results.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SoughtAccounts'}}}
@@ -2740,20 +2755,20 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [office]
-      summary: Find orders by number, name, street, phone, postcode, restaurant or id (operators)
+      summary: Search orders by number, name, street, phone, postcode, restaurant or id (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       description: >-
-        A page looks at up to 1,000 orders of up to 200 restaurants, restaurant by restaurant, and the newest of each first.
-        An id finds its order whatever the other parameters say.
+        Each page scans up to 1,000 orders of up to 200 restaurants, one restaurant at a time, newest order first. A search for an order id ignores
+        the other parameters.
       parameters:
         - {$ref: '#/components/parameters/Said'}
         - {$ref: '#/components/parameters/OfRestaurant'}
-        - {name: days, in: query, description: 'How many times 24 hours to look back', schema: {type: integer, minimum: 1, maximum: 3660, default: 1}}
+        - {name: days, in: query, description: 'How far back to search, in periods of 24 hours', schema: {type: integer, minimum: 1, maximum: 3660, default: 1}}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
-          description: What was found.
+          description: A page of search results.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SoughtOrders'}}}
@@ -2767,19 +2782,19 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [office]
-      summary: Who did what with special rights, and when (operators)
+      summary: List the audit log of privileged actions (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       description: >-
-        The newest entry comes first. An entry is written in the same decision as its deed, and only if the deed changed something. Nobody can
-        change or remove one. Entries hold ids; the names are looked up now, so an erased account has none.
+        The newest entry comes first. An audit entry is written atomically with its action, and only if the action changed something. Nobody can
+        change or remove an entry. Entries store ids, and names are looked up when the log is read, so an erased account has no name.
       parameters:
         - {name: kind, in: query, schema: {$ref: '#/components/schemas/DeedKind'}, example: REFUND}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
-          description: A page of the record.
+          description: A page of the audit log.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/RecordPage'}}}
@@ -2793,19 +2808,19 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [office]
-      summary: Open orders that need help (operators)
+      summary: List open orders that are stuck (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       description: >-
-        UNANSWERED: the restaurant has not answered for three minutes. NO_COURIER: the delivery is ready, and nobody has it. LATE: any other
-        order whose `arrival.to` has passed, or that has been on a way of unknown length for an hour.
-        A page looks at up to 200 orders of up to 200 restaurants, the oldest of each first.
+        UNANSWERED: the restaurant has not responded to the order for three minutes. NO_COURIER: the delivery is ready, and no courier has it. LATE:
+        any other order whose `arrival.to` has passed, or that has been out for delivery for an hour if the distance is unknown. Each page scans up to
+        200 orders of up to 200 restaurants, each restaurant's oldest order first.
       parameters:
         - {name: reason, in: query, required: true, schema: {enum: [UNANSWERED, NO_COURIER, LATE]}, example: LATE}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
-          description: What was found.
+          description: A page of search results.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SoughtOrders'}}}
@@ -2819,11 +2834,10 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [payments]
-      summary: Money that needs a person (operators)
+      summary: List the payment problems that need manual action (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: >-
-        The orders that have such cases, the newest first. Nothing of a customer is shown.
+      description: Lists the orders that have payment problems, newest first. No customer data is included.
       parameters: [{$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -2841,11 +2855,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [payments]
-      summary: Say that a case was dealt with (operators)
+      summary: Mark a payment problem as resolved (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       description: >-
-        No money moves. A case of the kind OWED cannot be ticked off: mark its refund as repaid. A case that is gone changes nothing.
+        This request moves no money. A problem of the kind OWED cannot be resolved here: mark its refund as repaid instead. If the problem no longer
+        exists, nothing changes.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -2855,7 +2870,7 @@ paths:
             example: {orderId: o-t475gbrreoyxuutt7rdoyrk7x4, caseId: KEPT//1200}
       responses:
         '200':
-          description: The first page of the list as it is now.
+          description: The first page of the updated list.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
@@ -2875,11 +2890,10 @@ paths:
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [payments]
-      summary: A restaurant's money that needs a person (owner, managers, operators)
+      summary: List a restaurant's payment problems that need manual action (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: >-
-        The orders that have such cases, the newest first.
+      description: Lists the orders that have payment problems, newest first.
       parameters: [{$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -2898,11 +2912,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [payments]
-      summary: Say that a restaurant's case was dealt with (owner, managers, operators)
+      summary: Mark a restaurant's payment problem as resolved (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       description: >-
-        No money moves. A case of the kind OWED cannot be ticked off: mark its refund as repaid. A case that is gone changes nothing.
+        This request moves no money. A problem of the kind OWED cannot be resolved here: mark its refund as repaid instead. If the problem no longer
+        exists, nothing changes.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -2912,7 +2927,7 @@ paths:
             example: {orderId: o-t475gbrreoyxuutt7rdoyrk7x4, caseId: KEPT//1200}
       responses:
         '200':
-          description: The first page of the list as it is now.
+          description: The first page of the updated list.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
@@ -2932,15 +2947,14 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [payments]
-      summary: How the book compares with Stripe's (operators)
+      summary: List the results of reconciling the payment ledger with Stripe (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: >-
-        From its first online order on, each account is compared once a day.
+      description: Each Stripe account is reconciled once a day, starting with its first online order.
       parameters: [{$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
-          description: Up to 20 accounts.
+          description: Up to 20 Stripe accounts.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Comparisons'}}}
@@ -2952,11 +2966,10 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [payments]
-      summary: Compare an account now (operators)
+      summary: Reconcile a Stripe account now (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: >-
-        A comparison that is under way goes on. The result appears in the list.
+      description: If a reconciliation is already running, it continues. The result appears in `GET /v1/office/comparisons`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -2966,7 +2979,7 @@ paths:
             example: {account: ''}
       responses:
         '200':
-          description: The comparison is due.
+          description: The reconciliation is scheduled.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CompareRequest'}}}
@@ -2989,9 +3002,9 @@ paths:
       summary: Sign up, or create an account for somebody else (operators)
       x-roles: [anybody]
       description: >-
-        A guest who signs up keeps their orders, because `customerId` stays the guest's id. Only operators can create accounts with the
-        roles RESTAURANT and OPERATOR. Create the first operator with the cluster's credential. A courier who signs up waits for an approval,
-        unless the cluster is open to couriers.
+        A guest who signs up keeps their orders, because `customerId` stays the guest's id. Only operators can create accounts with the roles
+        RESTAURANT and OPERATOR. Create the first operator with the cluster's credential. A courier who signs up must wait for an operator's approval,
+        unless the setting `openToCouriers` is on.
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3023,7 +3036,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       tags: [accounts]
-      summary: All accounts, last changed first (operators)
+      summary: List all accounts, most recently changed first (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/NamePattern'}, {$ref: '#/components/parameters/Limit'},
@@ -3047,7 +3060,7 @@ paths:
       tags: [accounts]
       summary: Delete an account (its owner, operators)
       x-roles: [itself, OPERATOR]
-      description: Its sessions end. Nobody else can take its name, until an erasure frees it.
+      description: The account's sessions end. Its name stays reserved until the account is erased.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -3074,7 +3087,8 @@ paths:
       summary: Approve a courier, or withdraw the approval (operators)
       x-roles: [OPERATOR]
       description: >-
-        A withdrawn courier loses the offers and the deliveries, also while the cluster is open to couriers. Jobs as a driver stay.
+        A courier whose approval is withdrawn loses their offers and deliveries, even if the setting `openToCouriers` is on. Their jobs as a
+        restaurant's own driver are not affected.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3107,8 +3121,7 @@ paths:
       tags: [accounts]
       summary: Change your password
       x-roles: [account]
-      description: >-
-        Your other sessions end. Wrong old passwords count as failed logins.
+      description: Your other sessions end. A wrong old password counts as a failed login.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3138,14 +3151,14 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [webhooks]
-      summary: A restaurant's webhooks (owner, operators), or those for all restaurants (operators)
+      summary: List a restaurant's webhooks (owner, operators), or the webhooks for all restaurants (operators)
       x-roles: [its-owner, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      parameters: [{name: restaurantId, in: query, description: 'Leave it out for the webhooks of all restaurants', schema: {$ref: '#/components/schemas/Id'},
+      parameters: [{name: restaurantId, in: query, description: Leave this out to list the webhooks that receive events from all restaurants, schema: {$ref: '#/components/schemas/Id'},
         examples: {own: {value: vine}}}]
       responses:
         '200':
-          description: The webhooks, the oldest first.
+          description: The webhooks, oldest first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
@@ -3161,8 +3174,8 @@ paths:
       summary: Register a webhook (owners for their restaurant; operators)
       x-roles: [its-owner, OPERATOR]
       description: >-
-        It is told of the orders that are placed from now on; see the section `webhooks`. The address must be public and use https, unless
-        an operator has named an exception. A restaurant can have 10 webhooks, and there can be 10 for all restaurants.
+        The webhook receives events for orders that are placed from now on; see the section `webhooks`. Its URL must be public and use https, unless
+        an operator has added an address exception for it. Each restaurant can have 10 webhooks, and 10 more can cover all restaurants.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3175,7 +3188,7 @@ paths:
               fleet: {value: {url: 'https://fleet.example.com/jobs', types: [order.accepted, order.cancelled]}, x-roles: [OPERATOR]}
       responses:
         '201':
-          description: The webhook with its secret. Only this answer, and that of a retry with the same key, has the secret.
+          description: The webhook and its signing secret. The secret is returned only here, and to a retry with the same idempotency key.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Webhook'}}}
@@ -3196,10 +3209,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/WebhookId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [webhooks]
-      summary: Switch a webhook on or off
+      summary: Enable or disable a webhook
       x-roles: [its-owner, OPERATOR]
-      description: >-
-        What happens while it is off is never sent.
+      description: Events that occur while the webhook is disabled are never sent.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3210,7 +3222,7 @@ paths:
             example: {'on': true}
       responses:
         '200':
-          description: The webhooks of its restaurant, or those for all restaurants.
+          description: The webhooks of the same restaurant, or the webhooks for all restaurants.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
@@ -3231,13 +3243,12 @@ paths:
       tags: [webhooks]
       summary: Remove a webhook
       x-roles: [its-owner, OPERATOR]
-      description: >-
-        Its waiting deliveries are not sent.
+      description: The webhook's pending deliveries are not sent.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
-          description: The webhooks that are left.
+          description: The remaining webhooks.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
@@ -3255,13 +3266,13 @@ paths:
     parameters: [{$ref: '#/components/parameters/WebhookId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [webhooks]
-      summary: Send the event webhook.test
+      summary: Send the test event webhook.test to a webhook
       x-roles: [its-owner, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The last deliveries, with the new one.
+          description: The webhook's latest deliveries, including the new one.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/WebhookDeliveries'}}}
@@ -3282,12 +3293,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/WebhookId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [webhooks]
-      summary: The last hundred deliveries of a webhook
+      summary: List the last 100 deliveries of a webhook
       x-roles: [its-owner, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       responses:
         '200':
-          description: Those that were made or tried last, the newest event first.
+          description: The most recently sent or attempted deliveries, newest event first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/WebhookDeliveries'}}}
@@ -3302,15 +3313,14 @@ paths:
     parameters: [{$ref: '#/components/parameters/WebhookId'}, {name: deliveryId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [webhooks]
-      summary: Send a delivery again
+      summary: Resend a webhook delivery
       x-roles: [its-owner, OPERATOR]
-      description: >-
-        It has the same `webhook-id`, and the order as it is now. Its three days of tries begin anew.
+      description: The resent delivery has the same `webhook-id`, and contains the order's current state. Its three days of retries start again.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
-          description: The last deliveries.
+          description: The webhook's latest deliveries.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/WebhookDeliveries'}}}
@@ -3331,12 +3341,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [webhooks]
-      summary: The hosts and ports that webhooks may call although they are not public, or by plain http (operators)
+      summary: List the hosts and ports that webhooks may call even if they are private or use plain http (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       responses:
         '200':
-          description: The exceptions.
+          description: The address exceptions.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/AddressExceptions'}}}
@@ -3348,10 +3358,10 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [webhooks]
-      summary: Replace the exceptions (operators)
+      summary: Replace the address exceptions (operators)
       x-roles: [OPERATOR]
       description: >-
-        Every owner can then send webhooks to any path at these places. A change counts from the next try of each delivery.
+        Every restaurant owner can then send webhooks to any path on these hosts and ports. A change applies from the next attempt of each delivery.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3362,7 +3372,7 @@ paths:
             example: {addresses: ['till.lan:8080']}
       responses:
         '200':
-          description: The exceptions, each in its one spelling.
+          description: The address exceptions, in normalised form.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/AddressExceptions'}}}
@@ -3382,12 +3392,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [accounts]
-      summary: Make a link that works once (operators; owners for their staff)
+      summary: Create a single-use link for set-up, an invitation or a password reset (operators; owners for their staff)
       x-roles: [its-owner, OPERATOR]
       description: >-
-        A link for a reset works for a day, all others for a week. It ends earlier if whoever made it loses the right to make it.
-        A reset also ends with a new password, and when the account's confirmed e-mail address changes.
-        A retry with the same key gets the same link.
+        A password reset link is valid for a day, and all other links for a week. A link expires early if its creator loses the permission to create
+        it. A reset link also expires when the account's password or confirmed e-mail address changes. A retry with the same idempotency key returns
+        the same link.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3402,7 +3412,7 @@ paths:
               reset: {value: {purpose: RESET, account: ann}, x-roles: [OPERATOR]}
       responses:
         '201':
-          description: The link. The cluster keeps only a hash of its secret.
+          description: The link. The cluster stores only a hash of the link's secret.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/IssuedLink'}}}
@@ -3423,10 +3433,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [accounts]
-      summary: What a link allows
+      summary: Look up what a single-use link is for
       x-roles: [anybody]
-      description: >-
-        Writes nothing. It is a POST so that the secret is in no address.
+      description: This request changes nothing. It is a POST so that the link's secret never appears in a URL.
       security: [{}, {guest: []}]
       requestBody:
         required: true
@@ -3436,7 +3445,7 @@ paths:
             example: {secret: 0123456789abcdef0123456789abcdef}
       responses:
         '200':
-          description: What the link allows.
+          description: The link's purpose and details.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
@@ -3451,11 +3460,11 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [accounts]
-      summary: Do what a link allows
+      summary: Redeem a single-use link
       x-roles: [anybody]
       description: >-
-        Send `name` and `password` for a new account, only `password` for a reset, or neither to join with the account that is logged in.
-        It logs nobody in. After a refusal the link still works.
+        Send `name` and `password` to create an account, only `password` to reset a password, or neither to join with the account that is logged in.
+        This request does not log you in. If it is refused, the link stays valid.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3465,7 +3474,7 @@ paths:
             example: {secret: 0123456789abcdef0123456789abcdef, name: Kim Roy, password: correct horse}
       responses:
         '200':
-          description: What the link has allowed.
+          description: The purpose and details of the redeemed link.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
@@ -3486,13 +3495,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [mail]
-      summary: Your e-mail address, and whether mail gets there
+      summary: Get your e-mail address and its delivery status
       x-roles: [anybody]
-      description: >-
-        An account has its own, which a guest id never opens.
+      description: An account has its own e-mail address, which cannot be read with a guest id.
       responses:
         '200':
-          description: Your address.
+          description: Your e-mail address.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
@@ -3503,10 +3511,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [mail]
-      summary: Give your e-mail address
+      summary: Set your e-mail address
       x-roles: [anybody]
-      description: >-
-        It gets the mails about your open and later orders. These have the link that confirms it.
+      description: E-mails about your open and future orders go to this address. They contain a link that confirms the address.
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
         required: true
@@ -3516,7 +3523,7 @@ paths:
             example: {email: ann@example.org}
       responses:
         '200':
-          description: Your address.
+          description: Your e-mail address.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
@@ -3537,7 +3544,7 @@ paths:
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
         '200':
-          description: You have no address.
+          description: You no longer have an e-mail address on file.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
@@ -3553,10 +3560,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [mail]
-      summary: Give your e-mail address, and have the link mailed that confirms it
+      summary: Set your e-mail address, and request a confirmation link
       x-roles: [anybody]
-      description: >-
-        If a limit keeps the mail back, the answer has `keptBack`.
+      description: If a sending limit blocks the e-mail, the response contains `keptBack`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3566,7 +3572,7 @@ paths:
             example: {email: ann@example.org}
       responses:
         '200':
-          description: Your address.
+          description: Your e-mail address.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
@@ -3585,10 +3591,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [mail]
-      summary: The order that a mail links to
+      summary: Get the order that a link in an e-mail refers to
       x-roles: [anybody]
-      description: >-
-        Writes nothing. It works for 90 days, and shows nothing that the customer has written.
+      description: This request changes nothing. The link is valid for 90 days, and shows no text that the customer entered.
       security: [{}, {guest: []}]
       requestBody:
         required: true
@@ -3598,7 +3603,7 @@ paths:
             example: {secret: a.b}
       responses:
         '200':
-          description: How the order is doing.
+          description: The order's progress.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/OrderNews'}}}
@@ -3613,10 +3618,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [mail]
-      summary: Confirm an address by the link in a mail
+      summary: Confirm an e-mail address with the link from an e-mail
       x-roles: [anybody]
-      description: >-
-        An account's address needs its password. A wrong one counts as a failed login.
+      description: To confirm an account's address, also send the account's password. A wrong password counts as a failed login.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3626,7 +3630,7 @@ paths:
             example: {secret: a.b}
       responses:
         '200':
-          description: The address is confirmed.
+          description: The e-mail address is confirmed.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/EmailConfirmed'}}}
@@ -3645,10 +3649,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [mail]
-      summary: Stop mails by the link in one, or allow them again
+      summary: Unsubscribe from e-mails or resubscribe, with the link from an e-mail
       x-roles: [anybody]
-      description: >-
-        Resets of a password are still sent.
+      description: Password reset e-mails are still sent after unsubscribing.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3658,7 +3661,7 @@ paths:
             example: {secret: a.b, stopped: true}
       responses:
         '200':
-          description: Whether mails are stopped.
+          description: Whether the address is unsubscribed.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/MailStopped'}}}
@@ -3677,10 +3680,11 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [mail]
-      summary: Have a link mailed that resets a password
+      summary: Request a password reset e-mail
       x-roles: [anybody]
       description: >-
-        It goes only to a confirmed address, never to an operator, and works for an hour. An account gets three, and then one an hour.
+        The link is sent only to a confirmed address, never to an operator, and is valid for an hour. An account can receive three reset e-mails in a
+        row, and then one per hour.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -3690,7 +3694,7 @@ paths:
             example: {name: Ann Lee}
       responses:
         '200':
-          description: The same answer, whether or not a mail is sent.
+          description: The response is the same whether or not an e-mail is sent.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/ResetAsked'}}}
@@ -3709,12 +3713,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [mail]
-      summary: How the last 100 mails went (operators)
+      summary: List the delivery status of the last 100 e-mails (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       responses:
         '200':
-          description: The newest first.
+          description: The e-mails, newest first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Mails'}}}
@@ -3728,10 +3732,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [mail]
-      summary: Send a test mail (operators)
+      summary: Send a test e-mail (operators)
       x-roles: [OPERATOR]
-      description: >-
-        The address becomes your own. The mail is tried once.
+      description: The recipient's address is saved as your own e-mail address. The test e-mail is not retried.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3742,7 +3745,7 @@ paths:
             example: {email: ann@example.org}
       responses:
         '200':
-          description: The last mails, with the new one.
+          description: The latest e-mails, including the new one.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Mails'}}}
@@ -3765,8 +3768,9 @@ paths:
       summary: Erase your personal data, or somebody else's (operators)
       x-roles: [anybody]
       description: >-
-        A guest sends `{}`, and an account its password. An operator names an account or orders. Open orders finish first; then the account is
-        closed. Amounts, dishes and VAT stay. Asking twice gives the open erasure. A retry works even when the session has ended.
+        A guest sends `{}`, and an account sends its password. An operator specifies an account or orders. The erasure waits for open orders to
+        finish, and then closes the account. Amounts, dishes and VAT are kept. A second request returns the erasure that is in progress. A retry works
+        even after the session has ended.
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3778,7 +3782,7 @@ paths:
               account: {value: {account: Ann Lee}, x-roles: [OPERATOR]}
       responses:
         '202':
-          description: The erasure has begun.
+          description: The erasure has started.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}
@@ -3797,7 +3801,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       tags: [privacy]
-      summary: All erasures, last changed first (operators)
+      summary: List all erasures, most recently changed first (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
@@ -3818,9 +3822,9 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [privacy]
-      summary: How far an erasure is
+      summary: Get the progress of an erasure
       x-roles: [anybody]
-      description: It needs no login, because the account is closed on the way. A session that has ended is ignored.
+      description: This request needs no login, because the erasure closes the account. A session that has ended is ignored.
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       responses:
         '200':
@@ -3838,17 +3842,17 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [privacy]
-      summary: Whose account and how many orders an erasure would take (operators)
+      summary: Preview which account and how many orders an erasure would affect (operators)
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      description: Name an account or orders, as for `POST /v1/erasures`.
+      description: Specify an account or orders, as for `POST /v1/erasures`.
       parameters:
-        - {name: account, in: query, description: 'A name or an id', schema: {$ref: '#/components/schemas/ShortText'}, examples: {account: {value: ann}}}
-        - {name: orderIds, in: query, description: 'Up to 100, with commas between them', schema: {type: string}}
+        - {name: account, in: query, description: The account's name or id, schema: {$ref: '#/components/schemas/ShortText'}, examples: {account: {value: ann}}}
+        - {name: orderIds, in: query, description: 'Up to 100 order ids, separated by commas', schema: {type: string}}
         - {name: wholeCustomer, in: query, schema: {type: boolean, default: false}}
       responses:
         '200':
-          description: Nothing was erased.
+          description: The preview. Nothing was erased.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/ErasurePreview'}}}
@@ -3863,17 +3867,18 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [privacy]
-      summary: All that is known of you, or of somebody else (operators)
+      summary: Export your personal data, or somebody else's (operators)
       x-roles: [anybody]
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       description: >-
-        An operator's export of somebody else's data gets an entry in `/v1/record`, so it needs a majority.
+        When an operator exports somebody else's data, an entry is added to the audit log (`/v1/record`), so the request needs a majority of the
+        replica managers.
       parameters:
-        - {name: account, in: query, description: 'For operators: a name or an id', schema: {$ref: '#/components/schemas/ShortText'}}
-        - {name: order, in: query, description: 'For operators: the guest, caller or account of this order', schema: {$ref: '#/components/schemas/Id'}}
+        - {name: account, in: query, description: 'Operators only: the name or id of the account to export', schema: {$ref: '#/components/schemas/ShortText'}}
+        - {name: order, in: query, description: 'Operators only: export the guest, telephone customer or account that placed this order', schema: {$ref: '#/components/schemas/Id'}}
       responses:
         '200':
-          description: A file to save.
+          description: The personal data, as a file to download.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Content-Disposition: {required: true, description: The name of the file, schema: {type: string}}}
@@ -3891,11 +3896,11 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [privacy]
-      summary: How long this cluster keeps personal data, and who else gets it
+      summary: Get how long this cluster keeps personal data, and which third parties receive it
       x-roles: [anybody]
       responses:
         '200':
-          description: The facts.
+          description: The cluster's privacy information.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Privacy'}}}
@@ -3908,7 +3913,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [operation]
-      summary: How the cluster does business
+      summary: Get the cluster's settings
       x-roles: [anybody]
       responses:
         '200':
@@ -3923,10 +3928,9 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [operation]
-      summary: Change settings (operators)
+      summary: Change the cluster's settings (operators)
       x-roles: [OPERATOR]
-      description: >-
-        Those that are absent or null stay as they are.
+      description: Settings that are absent or null keep their value.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -3959,8 +3963,8 @@ paths:
       summary: Log in
       x-roles: [anybody]
       description: >-
-        Returns a session that is valid for 12 hours. Each front end allows 10 failed logins for a name, and 100 from an address, in 15
-        minutes.
+        Returns a session that is valid for 12 hours. Within 15 minutes, each front end allows 10 failed logins per account name and 100 per IP
+        address.
       requestBody:
         required: true
         content:
@@ -3982,9 +3986,10 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     get:
       tags: [accounts]
-      summary: Your identity
-      description: It returns the guest that you sent, as a header and as a renewed cookie. If that guest is sent as a header and belongs to the
-        account that is logged in, it removes the cookie instead.
+      summary: Get your identity
+      description: >-
+        Returns the guest id that you sent, as a header and as a renewed cookie. If you sent the guest id as a header and it belongs to the account
+        that is logged in, the response removes the cookie instead.
       x-roles: [anybody]
       responses:
         '200':
@@ -4001,8 +4006,7 @@ paths:
       tags: [accounts]
       summary: Renew your session
       x-roles: [account]
-      description: >-
-        Returns the same session, valid for 12 hours from now. A logout ends it with all its renewals. The body is optional.
+      description: Returns the same session, valid for 12 hours from now. Logging out ends the session and all its renewals. The body is optional.
       security: [{session: []}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
@@ -4040,7 +4044,7 @@ paths:
   /v1/cluster:
     get:
       tags: [operation]
-      summary: The state of the cluster as this front end sees it
+      summary: Get the state of the cluster as this front end sees it
       x-roles: [anybody]
       security: [{}]
       responses:
@@ -4051,9 +4055,9 @@ paths:
   /v1/cluster/events:
     get:
       tags: [operation]
-      summary: Follow the state of the cluster live
+      summary: Stream the state of the cluster
       x-roles: [anybody]
-      description: Server-sent events `frame`, from one to five a second. A client that is too slow misses some of them.
+      description: Sends one to five server-sent events named `frame` per second. A client that reads too slowly misses some events.
       security: [{}]
       responses:
         '200':
@@ -4065,12 +4069,12 @@ paths:
     parameters: [{$ref: '#/components/parameters/CausalToken'}]
     get:
       tags: [operation]
-      summary: The content of your causal token
+      summary: Decode your causal token
       x-roles: [anybody]
       security: [{}]
       responses:
         '200':
-          description: What you have seen, and your own writes that you have not read yet.
+          description: The updates that you have seen, and your own writes that you have not read yet.
           content: {application/json: {schema: {$ref: '#/components/schemas/PlainToken'}}}
         '400': {$ref: '#/components/responses/BadToken'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -4078,9 +4082,9 @@ paths:
     parameters: [{$ref: '#/components/parameters/OrderId'}]
     get:
       tags: [operation]
-      summary: Which replica managers have received and applied an order
+      summary: Show which replica managers have received and applied an order
       x-roles: [anybody]
-      description: Does not reveal what was ordered.
+      description: The response does not reveal what was ordered.
       security: [{}]
       responses:
         '200':
@@ -4092,22 +4096,22 @@ paths:
   /v1/cluster/steps:
     get:
       tags: [operation]
-      summary: The newest messages and records of each replica manager
+      summary: List the latest protocol messages and log records of each replica manager
       x-roles: [anybody]
-      description: Replica managers report only while somebody asks, so the first answer can be empty.
+      description: Replica managers report their steps only while a client polls this path, so the first response can be empty.
       security: [{}]
       responses:
         '200':
-          description: The steps, the oldest first.
+          description: The steps, oldest first.
           content: {application/json: {schema: {$ref: '#/components/schemas/ClusterSteps'}}}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/cluster/test-orders:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [operation]
-      summary: Place an order that reaches no kitchen and counts nowhere
+      summary: Place a test order, which reaches no kitchen and is not counted in any takings
       x-roles: [anybody]
-      description: Its restaurantId is `test-order`. It expires after ten minutes.
+      description: The order's restaurantId is `test-order`. The order expires after ten minutes.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -4117,7 +4121,7 @@ paths:
             example: {}
       responses:
         '200':
-          description: The order was already placed with this key. This is its current state.
+          description: The order was already placed with this idempotency key. The body is the order's current state.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
             Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
@@ -4144,7 +4148,8 @@ paths:
       tags: [operation]
       summary: Set the status of a replica manager (operators)
       x-roles: [OPERATOR]
-      description: With OFFLINE, it takes no calls but still gossips. With AUTO, it sets its status by its own load.
+      description: >-
+        With OFFLINE, the replica manager accepts no calls from front ends but still gossips. With AUTO, it sets its status according to its load.
       security: [{session: []}, {clusterCredential: []}]
       requestBody:
         required: true
@@ -4175,8 +4180,8 @@ paths:
       summary: Inject faults into a replica manager (operators)
       x-roles: [OPERATOR]
       description: >-
-        Replaces all earlier faults, so {} ends them. The replica manager must run with --chaos. A front end with --playground
-        accepts this from everybody.
+        The body replaces all earlier faults, so `{}` clears them. The replica manager must run with --chaos. A front end that runs with --playground
+        accepts this request from anyone.
       security: [{session: []}, {clusterCredential: []}]
       requestBody:
         required: true
@@ -4203,14 +4208,15 @@ paths:
   /v1/push-key:
     get:
       tags: [operation]
-      summary: The public key for subscriptions to push messages
+      summary: Get the public key for push subscriptions
       x-roles: [anybody]
       description: >-
-        It comes from the cluster key, and changes only with that. A subscription that was made for another key gets no messages.
+        The key is derived from the cluster key, and changes only when the cluster key does. A subscription that was created with a different key
+        receives no notifications.
       security: [{}]
       responses:
         '200':
-          description: The VAPID key (RFC 8292) in base64url, as `PushManager.subscribe` takes it.
+          description: The VAPID key (RFC 8292) in base64url, as `PushManager.subscribe` expects it.
           content:
             application/json:
               schema: {type: object, required: [applicationServerKey], additionalProperties: false,
@@ -4219,7 +4225,7 @@ paths:
   /healthz:
     get:
       tags: [operation]
-      summary: Whether the process is running
+      summary: Check whether the process is running
       x-roles: [anybody]
       security: [{}]
       responses:
@@ -4230,7 +4236,7 @@ paths:
   /readyz:
     get:
       tags: [operation]
-      summary: Whether the front end can answer calls
+      summary: Check whether the front end can serve requests
       x-roles: [anybody]
       security: [{}]
       responses:
@@ -4242,9 +4248,9 @@ paths:
   /metrics:
     get:
       tags: [operation]
-      summary: Metrics for Prometheus
+      summary: Get metrics for Prometheus
       x-roles: []
-      description: docs/metrics.md explains them.
+      description: docs/metrics.md explains each metric.
       security: [{metricsCredential: []}]
       responses:
         '200':
@@ -4255,18 +4261,18 @@ paths:
   /openapi.json:
     get:
       tags: [operation]
-      summary: This contract
+      summary: Get this OpenAPI document
       x-roles: [anybody]
       security: [{}]
       responses:
         '200':
-          description: The contract.
+          description: The OpenAPI document.
           content: {application/json: {schema: {type: object, required: [openapi, info, paths, components]}}}
         default: {$ref: '#/components/responses/AnyRequest'}
   /:
     get:
       tags: [operation]
-      summary: 'The customers'' page for browsers (Accept: text/html), or links for programs'
+      summary: 'Get the customer page (with Accept: text/html), or links to the API'
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
@@ -4284,14 +4290,14 @@ paths:
     parameters: [{name: address, in: path, required: true, schema: {type: string}, example: vine}]
     get:
       tags: [operation]
-      summary: A restaurant's shop, with its menu as HTML and as schema.org data
+      summary: Get a restaurant's shop page, with the menu as HTML and as schema.org data
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {$ref: '#/components/responses/WholePage'}
         '301':
-          description: This is a former address of the shop, or the id of its restaurant.
+          description: A redirect, because the path has a former address of the shop or the restaurant's id.
           headers: {Location: {required: true, schema: {type: string, pattern: '^/r/'}}}
         '304': {$ref: '#/components/responses/SamePage'}
         '404': {$ref: '#/components/responses/WholePage'}
@@ -4301,13 +4307,13 @@ paths:
     parameters: [{name: address, in: path, required: true, schema: {type: string}, example: vine}]
     get:
       tags: [operation]
-      summary: Redirects to the shop, for links that were typed with a slash at the end
+      summary: Redirect a URL with a trailing slash to the shop page
       x-roles: [anybody]
       security: [{}]
       responses:
         '200': {$ref: '#/components/responses/WholePage'}
         '301':
-          description: Where the shop is.
+          description: A redirect to the shop page.
           headers: {Location: {required: true, schema: {type: string, pattern: '^/r/'}}}
         '404': {$ref: '#/components/responses/WholePage'}
         '503': {$ref: '#/components/responses/PageUnavailable'}
@@ -4316,12 +4322,12 @@ paths:
     parameters: [{name: address, in: path, required: true, schema: {type: string}, example: vine}]
     get:
       tags: [operation]
-      summary: The link of a shop as a QR code
+      summary: Get a shop page's URL as a QR code
       x-roles: [anybody]
       security: [{}]
       responses:
         '200':
-          description: The code.
+          description: The QR code.
           content: {image/svg+xml: {schema: {type: string}}}
         '404': {$ref: '#/components/responses/NoSuchFile'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -4329,25 +4335,25 @@ paths:
   /robots.txt:
     get:
       tags: [operation]
-      summary: What search engines should leave alone
+      summary: Get the rules for search engine crawlers
       x-roles: [anybody]
       security: [{}]
       responses:
         '200':
-          description: The rules, and the link of the sitemap.
+          description: The crawler rules, and the URL of the sitemap.
           content: {text/plain: {schema: {type: string}}}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
   /sitemap.xml:
     get:
       tags: [operation]
-      summary: The shops that search engines should list
+      summary: List the shop pages for search engines
       x-roles: [anybody]
       security: [{}]
       parameters: [{name: page, in: query, schema: {type: integer, minimum: 1, maximum: 50000}}]
       responses:
         '200':
-          description: The shops. With more than 500 restaurants and without page, an index of the pages.
+          description: The sitemap. If there are more than 500 restaurants and `page` is absent, a sitemap index.
           content: {application/xml: {schema: {type: string}}}
         '503': {$ref: '#/components/responses/Undecided'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -4362,7 +4368,7 @@ paths:
   /favicon.ico:
     get:
       tags: [operation]
-      summary: The icon of the pages
+      summary: Get the site's icon
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
@@ -4379,7 +4385,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/RestaurantId'}]
     get:
       tags: [operation]
-      summary: How a shop looks on the home screen
+      summary: Get the web app manifest that puts a shop on a phone's home screen
       x-roles: [anybody]
       security: [{}]
       responses:
@@ -4392,7 +4398,7 @@ paths:
   /service-worker.js:
     get:
       tags: [operation]
-      summary: The script that shows push messages
+      summary: Get the service worker that shows push notifications
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
@@ -4409,7 +4415,7 @@ paths:
     parameters: [{name: file, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]+\.[a-z]+$'}, example: grapevine.css}]
     get:
       tags: [operation]
-      summary: The scripts, styles and pictures of the pages
+      summary: Get a script, stylesheet or picture of the web pages
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
@@ -4433,7 +4439,7 @@ paths:
       - {name: file, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]+\.[a-z]+$'}, example: api.js}
     get:
       tags: [operation]
-      summary: The scripts and styles of one feature of the pages
+      summary: Get a script or stylesheet of one feature of the web pages
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
@@ -4456,7 +4462,7 @@ paths:
     parameters: [{name: file, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]+\.[a-z]+$'}, example: index.html}]
     get:
       tags: [operation]
-      summary: The rules of the protocol as moving pictures
+      summary: Get an animated diagram of a protocol rule
       x-roles: [anybody]
       security: [{}]
       parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
@@ -4475,35 +4481,40 @@ paths:
 webhooks:
   event:
     post:
-      summary: Something has happened to an order
+      summary: An order has changed
       description: >-
-        Signed as the Standard Webhooks specification says, so its libraries can verify it. An event comes at least once, and events
-        come in any order. `data` is the order as its kitchen sees it at the time of sending, so take the status from `data` and not
-        from `type`. Ignore types that you do not know.
+        Events are signed according to the Standard Webhooks specification, so its libraries can verify them. Each event is delivered at least once,
+        and events can arrive in any order. `data` is the order as its kitchen sees it at the time of sending, so read the status from `data` and not
+        from `type`. Ignore event types that you do not know.
       security: []
       parameters:
-        - {name: webhook-id, in: header, required: true, description: 'The same in every try of a delivery', schema: {type: string}}
-        - {name: webhook-timestamp, in: header, required: true, description: 'Of this try, in seconds since 1970', schema: {type: integer}}
+        - {name: webhook-id, in: header, required: true, description: "The delivery's id, which is the same in every attempt", schema: {type: string}}
+        - {name: webhook-timestamp, in: header, required: true, description: 'The time of this attempt, in seconds since 1970', schema: {type: integer}}
         - {name: webhook-signature, in: header, required: true, schema: {type: string, pattern: '^v1,'}}
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/WebhookEvent'}}}
       responses:
-        2XX: {description: 'Delivered, if it comes within 15 seconds. The body is ignored.'}
-        '410': {description: Switches the webhook off.}
-        default: {description: 'It is tried again, 10 times in about three days. `Retry-After` counts up to a day. Redirects are not followed.'}
+        2XX: {description: The event counts as delivered if this response arrives within 15 seconds. The response body is ignored.}
+        '410': {description: This response disables the webhook.}
+        default: {description: 'After any other response, the delivery is retried, with 10 attempts in about three days. `Retry-After` is honoured up to one day. Redirects are not followed.'}
 
 components:
   securitySchemes:
-    guest: {type: apiKey, in: header, name: Grapevine-Guest, description: 'Identifies a customer without an account. Can also be sent as a cookie of this name.'}
+    guest: {type: apiKey, in: header, name: Grapevine-Guest,
+      description: Identifies a customer without an account. The id can also be sent as a cookie with the same name.}
     session: {type: http, scheme: bearer, description: "The 'session' from POST /v1/sessions. It is valid for 12 hours."}
     clusterCredential: {type: apiKey, in: header, name: Grapevine-Credential, description: 'Printed by ./grapevine credential.'}
     metricsCredential: {type: http, scheme: bearer, description: 'Printed by ./grapevine credential --metrics. The cluster''s credential works too.'}
   parameters:
-    CausalToken: {name: Causal-Token, in: header, description: 'What you have seen: up to 8 tokens, separated by commas. Without this header, a cookie of this name is used.', schema: {type: string}}
-    Trace: {name: X-Grapevine-Trace, in: header, description: 'With true, the answer has a header of this name that lists the replica managers that were asked.', schema: {type: string}}
-    IdempotencyKey: {name: Idempotency-Key, in: header, required: true, description: 'Your key for this write, such as a new UUID. Repeat it in retries.', schema: {$ref: '#/components/schemas/Key'}}
-    OptionalKey: {name: Idempotency-Key, in: header, description: 'Your key for this write. Without one, a repeated request writes again.', schema: {$ref: '#/components/schemas/Key'}}
+    CausalToken: {name: Causal-Token, in: header,
+      description: 'Up to 8 causal tokens from earlier responses, separated by commas. Without this header, the cookie with the same name is used.', schema: {type: string}}
+    Trace: {name: X-Grapevine-Trace, in: header,
+      description: 'If true, the response has a header with the same name that lists the replica managers that were asked.', schema: {type: string}}
+    IdempotencyKey: {name: Idempotency-Key, in: header, required: true,
+      description: 'A unique key for this write, such as a new UUID. Send the same key with every retry.', schema: {$ref: '#/components/schemas/Key'}}
+    OptionalKey: {name: Idempotency-Key, in: header,
+      description: 'An optional idempotency key for this write. Without a key, a repeated request writes again.', schema: {$ref: '#/components/schemas/Key'}}
     WebhookId: {name: webhookId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     IfNoneMatch: {name: If-None-Match, in: header, description: The ETag of your cached copy, schema: {type: string}}
     LastEventId: {name: Last-Event-ID, in: header, description: The id of the last event you have seen, schema: {type: string}}
@@ -4512,57 +4523,61 @@ components:
     OrderId: {name: orderId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     RefundId: {name: refundId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     ReplicaName: {name: name, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: rm1}
-    AccountName: {name: name, in: path, required: true, description: 'Case and accents do not matter', schema: {$ref: '#/components/schemas/ShortText'}}
+    AccountName: {name: name, in: path, required: true, description: The account's name. Case and accents are ignored, schema: {$ref: '#/components/schemas/ShortText'}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
     Cursor: {name: cursor, in: query, description: 'The nextCursor of the previous page', schema: {type: string, maxLength: 400}}
-    Postcode: {name: postcode, in: query, required: true, description: 'A UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
-    PostcodeInPath: {name: postcode, in: path, required: true, description: 'A UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
+    Postcode: {name: postcode, in: query, required: true, description: A UK postcode; case and spacing are ignored, schema: {type: string, maxLength: 400}, example: DH1 3LE}
+    PostcodeInPath: {name: postcode, in: path, required: true, description: A UK postcode; case and spacing are ignored, schema: {type: string, maxLength: 400}, example: DH1 3LE}
     PostcodePrefix: {name: prefix, in: query, required: true, description: 'The start of a postcode: letters, digits and spaces', schema: {type: string, maxLength: 8}, example: DH1}
     Cuisine: {name: cuisine, in: query, schema: {type: string, maxLength: 100}}
-    Search: {name: q, in: query, description: 'Words from names, headings, dishes, their diets and cuisines', schema: {type: string, maxLength: 100}}
-    Said: {name: q, in: query, description: 'What somebody says on the phone. Without it, everything matches', schema: {type: string, maxLength: 100}, example: ann}
+    Search: {name: q, in: query, description: 'Words to search for in restaurant names, cuisines, menu headings, dishes and their diets', schema: {type: string, maxLength: 100}}
+    Said: {name: q, in: query,
+      description: 'The search text, such as a name or number that a caller gives on the phone. Without it, everything matches', schema: {type: string, maxLength: 100}, example: ann}
     OpenNow: {name: openNow, in: query, schema: {type: boolean, default: false}}
     Sort: {name: sort, in: query, schema: {enum: [distance, rating, fee], default: distance}}
     OrdersStatus: {name: status, in: query, schema: {enum: [open, later, all], default: open},
-      description: 'open: orders to see now. later: open orders for later, the next one first'}
-    FromDay: {name: from, in: query, schema: {type: string, format: date}, description: 'The first day, by default today. Days end at 04:00 in London'}
-    ToDay: {name: to, in: query, schema: {type: string, format: date}, description: 'The last day, by default the first one'}
-    Mine: {name: mine, in: query, description: 'Your own deliveries. Cannot be combined with restaurantId.', schema: {type: boolean, default: false},
+      description: 'open: the orders that the kitchen has to see now. later: open orders that are scheduled for later, earliest first'}
+    FromDay: {name: from, in: query, schema: {type: string, format: date},
+      description: The first day of the period. The default is today. A business day ends at 04:00 London time}
+    ToDay: {name: to, in: query, schema: {type: string, format: date}, description: The last day of the period. The default is the first day}
+    Mine: {name: mine, in: query, description: Lists only your own deliveries. Cannot be combined with restaurantId., schema: {type: boolean, default: false},
       examples: {offers: {value: false, x-roles: [approved-courier]}, own: {value: true, x-roles: [COURIER]}}}
     OfRestaurant: {name: restaurantId, in: query, schema: {type: string, maxLength: 100}}
-    AroundPostcode: {name: postcode, in: query, description: 'The middle of the area: a UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
-    Districts: {name: districts, in: query, description: 'Only those that are picked up in these districts, the longest waiting first: up to 20, as people list them', schema: {type: string, maxLength: 400}, example: 'LS6, LS7'}
-    WithinMetres: {name: withinMetres, in: query, description: 'As the crow flies. Needs postcode.', schema: {type: integer, minimum: 100, maximum: 30000, default: 5000}}
+    AroundPostcode: {name: postcode, in: query, description: The UK postcode at the centre of the area; case and spacing are ignored, schema: {type: string, maxLength: 400}, example: DH1 3LE}
+    Districts: {name: districts, in: query,
+      description: 'Lists only deliveries that are picked up in these postcode districts, longest waiting first. Up to 20 districts, such as LS6, LS7', schema: {type: string, maxLength: 400}, example: 'LS6, LS7'}
+    WithinMetres: {name: withinMetres, in: query, description: The largest straight-line distance from the postcode. Requires postcode., schema: {type: integer, minimum: 100, maximum: 30000, default: 5000}}
     Watch: {name: watch, in: query, required: true, schema: {type: string, maxLength: 400},
       examples: {offers: {value: offers, x-roles: [approved-courier]}, districts: {value: 'districts:LS6', x-roles: [approved-courier]}, own: {value: 'own:vine', x-roles: [its-driver]},
         claimed: {value: claimed, x-roles: [COURIER]}, kitchen: {value: 'orders:vine', x-roles: [its-owner, its-manager, its-cook, OPERATOR]},
         inbox: {value: messages, x-roles: [account]}},
-      description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, districts:DISTRICTS, own:RESTAURANT, claimed, messages or messages:unread'}
-    Unread: {name: unread, in: query, description: 'Only unread messages. Cannot be combined with the parameter with.', schema: {type: boolean, default: false}}
-    With: {name: with, in: query, description: 'The name of the other account', schema: {type: string, maxLength: 100}}
+      description: 'An order or list to watch. Repeat the parameter for each one: order:ID, orders:RESTAURANT, later:RESTAURANT, offers,
+        offers:POSTCODE:METRES, districts:DISTRICTS, own:RESTAURANT, claimed, messages or messages:unread'}
+    Unread: {name: unread, in: query, description: Lists only unread messages. Cannot be combined with the parameter `with`., schema: {type: boolean, default: false}}
+    With: {name: with, in: query, description: The name of the other account in the conversation, schema: {type: string, maxLength: 100}}
     NamePattern: {name: name, in: query, description: 'A name, in which * matches any text', schema: {type: string, maxLength: 100}, example: ann*}
   headers:
-    CausalToken: {required: true, description: 'What you have seen so far. Send it with the next request.', schema: {type: string, minLength: 1}}
-    CausalTokenPerhaps: {description: 'The same, if the cluster was asked', schema: {type: string, minLength: 1}}
-    Guest: {description: 'Your new identity, if you did not send one', schema: {type: string, minLength: 1}}
+    CausalToken: {required: true, description: A token that records which updates you have seen. Send it with the next request., schema: {type: string, minLength: 1}}
+    CausalTokenPerhaps: {description: A token that records which updates you have seen. Present only if the request reached a replica manager, schema: {type: string, minLength: 1}}
+    Guest: {description: 'Your new guest id, if you did not send one', schema: {type: string, minLength: 1}}
     Cookie: {description: 'Causal-Token and Grapevine-Guest for browsers: HttpOnly, SameSite=Lax, and Secure over https', schema: {type: string, pattern: '^(Causal-Token|Grapevine-Guest)=[^;]*; Path=/; Max-Age=[0-9]+; HttpOnly; SameSite=Lax(; Secure)?$'}}
     Trace:
-      description: Only if you asked for it
+      description: The replica managers that were asked. Present only if the request had this header
       content: {application/json: {schema: {$ref: '#/components/schemas/Trace'}}}
-    Replayed: {required: true, description: 'The order was already placed with this key', schema: {const: 'true'}}
+    Replayed: {required: true, description: Present if the order was already placed with this idempotency key, schema: {const: 'true'}}
     Location: {required: true, schema: {type: string, pattern: '^/v1/orders/o-[a-z2-7]{26}$'}}
     DishLocation: {required: true, schema: {type: string, pattern: '^/v1/restaurants/[^/]+/menu/items/[^/]+$'}}
-    RetryAfter: {required: true, description: 'How many seconds to wait', schema: {type: string, pattern: '^[0-9]{1,4}$'}}
-    RetryAfterPerhaps: {description: 'How many seconds to wait after a 429', schema: {type: string, pattern: '^[0-9]{1,4}$'}}
-    Upgrade: {description: 'Only with a 426', schema: {const: TLS/1.2}}
-    AskEachTime: {required: true, description: 'Caches must check the copy before each use', schema: {const: no-cache}}
-    KeptOrNot: {required: true, description: 'Caches may store the page but not the links', schema: {enum: [no-cache, no-store]}}
+    RetryAfter: {required: true, description: How many seconds to wait before retrying, schema: {type: string, pattern: '^[0-9]{1,4}$'}}
+    RetryAfterPerhaps: {description: How many seconds to wait before retrying after a 429, schema: {type: string, pattern: '^[0-9]{1,4}$'}}
+    Upgrade: {description: Present only with status 426, schema: {const: TLS/1.2}}
+    AskEachTime: {required: true, description: Caches must revalidate their copy before each use, schema: {const: no-cache}}
+    KeptOrNot: {required: true, description: 'Caches may store the HTML page, but not the JSON response with the links', schema: {enum: [no-cache, no-store]}}
     ETag: {required: true, schema: {type: string, pattern: '^"[0-9a-f]{32}"$'}}
-    ETagPerhaps: {description: 'Only for the page', schema: {type: string, pattern: '^"[0-9a-f]{32}"$'}}
+    ETagPerhaps: {description: Present only if the response is an HTML page, schema: {type: string, pattern: '^"[0-9a-f]{32}"$'}}
     ContentPolicy: {required: true, description: 'Pages load nothing from other origins', schema: {type: string, pattern: "^default-src 'none'; script-src 'self'; .*"}}
-    ContentPolicyPerhaps: {description: 'Only for the page', schema: {type: string, pattern: "^default-src 'none'; script-src 'self'; .*"}}
+    ContentPolicyPerhaps: {description: Present only if the response is an HTML page, schema: {type: string, pattern: "^default-src 'none'; script-src 'self'; .*"}}
     ReferrerPolicy: {required: true, schema: {const: no-referrer}}
-    ReferrerPolicyPerhaps: {description: 'Only for the page', schema: {const: no-referrer}}
+    ReferrerPolicyPerhaps: {description: Present only if the response is an HTML page, schema: {const: no-referrer}}
     VaryAccept: {required: true, schema: {enum: [Accept, Accept-Encoding]}}
     Challenge: {required: true, schema: {const: Bearer}}
   responses:
@@ -4572,7 +4587,7 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
     AnyRequest:
-      description: Refusals that every request can get. A 500 is a bug.
+      description: Errors that any request can get. A 500 is a bug.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfterPerhaps'}, Upgrade: {$ref: '#/components/headers/Upgrade'}}
@@ -4679,7 +4694,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [WEBHOOK_UNKNOWN]}}}]}}}
     NoWebhookToRegister:
-      description: No such restaurant, or the webhook of this key has been removed.
+      description: No such restaurant, or the webhook that was created with this idempotency key has been removed.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4691,13 +4706,13 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [WEBHOOKS_FULL]}}}]}}}
     WebhookOff:
-      description: The webhook is off, or can only be removed.
+      description: The webhook is disabled, or is in a state in which it can only be removed.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [WEBHOOK_OFF]}}}]}}}
     MailOff:
-      description: The operator has not switched mail on.
+      description: The operator has not enabled e-mail.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4721,19 +4736,19 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ERASURE_BLOCKED]}}}]}}}
     ExportTooLarge:
-      description: The file would have more than 32 MiB.
+      description: The export would be larger than 32 MiB.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [EXPORT_TOO_LARGE]}}}]}}}
     StaffFull:
-      description: The restaurant has 200 people, or the person 50 jobs.
+      description: The restaurant already has 200 staff, or the person already has 50 jobs.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [STAFF_FULL]}}}]}}}
     CannotJoin:
-      description: The name is taken, or the staff is full.
+      description: The name is taken, or the restaurant cannot have more staff.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4750,7 +4765,7 @@ components:
         Content-Security-Policy: {$ref: '#/components/headers/ContentPolicy'}, Referrer-Policy: {$ref: '#/components/headers/ReferrerPolicy'}}
       content: {text/html: {schema: {type: string}}}
     PageUnavailable:
-      description: Try again later. An overloaded front end answers with a problem, and else with a page.
+      description: Try again later. The body is a problem document if the front end is overloaded, and an HTML page otherwise.
       headers: {Cache-Control: {$ref: '#/components/headers/KeptOrNot'}, ETag: {$ref: '#/components/headers/ETagPerhaps'}, Retry-After: {$ref: '#/components/headers/RetryAfterPerhaps'},
         Content-Security-Policy: {$ref: '#/components/headers/ContentPolicyPerhaps'}, Referrer-Policy: {$ref: '#/components/headers/ReferrerPolicyPerhaps'}}
       content:
@@ -4766,7 +4781,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_FOUND]}}}]}}}
     NoSuchAccountAtStripe:
-      description: No order was paid to this account.
+      description: No order has been paid to this Stripe account.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4838,13 +4853,13 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [RESTAURANT_UNKNOWN, ACCOUNT_UNKNOWN]}}}]}}}
     OrderRefused:
-      description: No order was placed. Use a new key to order again.
+      description: No order was placed. Use a new idempotency key to order again.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [PRICE_CHANGED, SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, PAYMENT_METHOD_REFUSED]}}}]}}}
     NotAtDoor:
-      description: The order does not wait for its payment, or the restaurant does not take this.
+      description: The order is not awaiting payment, or the restaurant does not accept this payment method.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4880,7 +4895,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ILLEGAL_MOVE, TOO_LATE_TO_CANCEL]}}}]}}}
     ClaimLost:
-      description: The order's status does not allow this, or another courier has the delivery.
+      description: The order's status does not allow this, or another courier has claimed the delivery.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4904,7 +4919,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [VOUCHER_TAKEN]}}}]}}}
     NoOwnVoucher:
-      description: Another voucher has this code, or the restaurant has issued too many.
+      description: Another voucher has this code, or the restaurant has issued too many vouchers.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4937,7 +4952,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ADDRESSES_FULL]}}}]}}}
     BadContact:
-      description: The postcode cannot be read, or the key was used for another request.
+      description: The postcode is not valid, or the idempotency key was used for a different request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4949,7 +4964,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [FAVOURITES_FULL]}}}]}}}
     TooLarge:
-      description: The body has more than 64 KiB, a menu file more than 2 MiB, or a photo more than 25 MiB.
+      description: 'The body is larger than the limit: 2 MiB for a menu file, 25 MiB for a photo, and otherwise 64 KiB.'
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4961,98 +4976,98 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [UNSUPPORTED_MEDIA_TYPE]}}}]}}}
     KeyReused:
-      description: The key was used for another request.
+      description: The idempotency key was used for a different request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [IDEMPOTENCY_KEY_REUSED]}}}]}}}
     PhotoRefused:
-      description: No photo can be made from this file.
+      description: This file cannot be used as a photo.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [PHOTO_REFUSED]}}}]}}}
     TooManyPhotos:
-      description: You sent too many requests at once, or the restaurant has sent too many photos.
+      description: You sent too many requests, or the restaurant has uploaded too many photos.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [TOO_MANY_REQUESTS, TOO_MANY_PHOTOS]}}}]}}}
     FileRefused:
-      description: No menu can be read from this file, or the key was used for another request.
+      description: No menu can be read from this file, or the idempotency key was used for a different request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [MENU_FILE_REFUSED, IDEMPOTENCY_KEY_REUSED]}}}]}}}
     EditRefused:
-      description: The setting is not valid, or the key was used for another request.
+      description: The setting is not valid, or the idempotency key was used for a different request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [EDIT_INVALID, IDEMPOTENCY_KEY_REUSED]}}}]}}}
     NotAPostcode:
-      description: Not a postcode.
+      description: The postcode is not a valid UK postcode.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [POSTCODE_INVALID]}}}]}}}
     NotOrderable:
-      description: The basket cannot be ordered, or the key was used for another request.
+      description: The basket cannot be ordered, or the idempotency key was used for a different request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_ORDERABLE, POSTCODE_INVALID, IDEMPOTENCY_KEY_REUSED]}}}]}}}
     NotAName:
-      description: The name is not valid, or the key was used for another request.
+      description: The name is not valid, or the idempotency key was used for a different request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NAME_INVALID, IDEMPOTENCY_KEY_REUSED]}}}]}}}
     TooMany:
-      description: You sent too many requests at once.
+      description: You sent too many requests.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [TOO_MANY_REQUESTS]}}}]}}}
     TooManyAttempts:
-      description: You sent too many requests at once, or there were too many failed logins.
+      description: You sent too many requests, or there were too many failed logins.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [TOO_MANY_REQUESTS, TOO_MANY_ATTEMPTS]}}}]}}}
     Unavailable:
-      description: Nothing was changed. Try again later, or at another front end.
+      description: Nothing was changed. Try again later, or at a different front end.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED]}}}]}}}
     UnavailableOrAwaited:
-      description: Nothing was changed. With PROVIDER_UNAVAILABLE, the data is being fetched. Try again soon.
+      description: Nothing was changed. PROVIDER_UNAVAILABLE means that data is being fetched from an external provider. Try again soon.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED, PROVIDER_UNAVAILABLE]}}}]}}}
     UnavailableForArea:
-      description: Nothing was changed. An area needs its postcode, and all processes of this release. Try again soon.
+      description: Nothing was changed. Filtering by area needs the postcode's data, and needs all processes to run this release. Try again soon.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY]}}}]}}}
     Undecided:
-      description: Nothing was changed. Try again later, or at another front end.
+      description: Nothing was changed. Try again later, or at a different front end.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED, NO_MAJORITY, UPGRADE_UNDER_WAY]}}}]}}}
     Unknown:
-      description: The outcome is unknown. Repeat the request with the same key.
+      description: It is not known whether the request succeeded. Repeat it with the same idempotency key.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -5084,9 +5099,11 @@ components:
         {$ref: '#/components/parameters/Trace'}]
       post:
         tags: [commands]
-        summary: Cancel an order (customer until the kitchen has started, restaurant)
+        summary: Cancel an order (its customer until the kitchen has started, its restaurant)
         x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
-        description: Repeating the command returns 200 and changes nothing. The body is optional. An operator gives a reason, and can also cancel a COMPLETED order, which needs a majority.
+        description: >-
+          Repeating the command returns 200 and changes nothing. The body is optional. An operator must give a reason, and can also cancel a COMPLETED
+          order, which needs a majority of the replica managers.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           content:
@@ -5143,7 +5160,7 @@ components:
         {$ref: '#/components/parameters/Trace'}]
       post:
         tags: [commands]
-        summary: End a delivery that failed, with a reason for the customer (its courier)
+        summary: Mark a delivery as failed, with a reason for the customer (its courier)
         x-roles: [its-courier]
         description: Repeating the command returns 200 and changes nothing.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -5173,11 +5190,12 @@ components:
         {$ref: '#/components/parameters/Trace'}]
       post:
         tags: [commands]
-        summary: Take dishes off an accepted order because they have run out (restaurant)
+        summary: Remove dishes that have run out from an accepted order (restaurant)
         x-roles: [its-owner, its-manager, its-cook]
         description: >-
-          Fees and tip stay as agreed. The discount is at most the price of the dishes that are left. The customer can cancel the order until it is READY. If two people take dishes off at the same time,
-          the smallest quantity of each line counts. An operator corrects a COMPLETED order in this way, with a reason. That needs a majority.
+          Fees and tip do not change. The discount is capped at the price of the remaining dishes. The customer can cancel the changed order until it
+          is READY. If two people remove dishes at the same time, each line keeps the smaller quantity. An operator can correct a COMPLETED order with
+          this request; that needs a reason and a majority of the replica managers.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           required: true
@@ -5235,7 +5253,7 @@ components:
         summary: Change the time when an order will be ready (restaurant)
         x-roles: [its-owner, its-manager, its-cook]
         description: >-
-          Repeating the command returns 200 and changes nothing. The status stays. readyAt must be within the next four hours.
+          Repeating the command returns 200 and changes nothing. The order's status does not change. readyAt must be within the next four hours.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           required: true
@@ -5343,22 +5361,22 @@ components:
           default: {$ref: '#/components/responses/AnyRequest'}
   schemas:
     # Common types. Lengths are in UTF-16 units.
-    Id: {type: string, minLength: 1, maxLength: 100, description: Opaque}
-    ShortText: {type: string, maxLength: 100, description: One line}
-    Note: {type: string, maxLength: 500, description: 'Perhaps several lines, ended by LF'}
-    Text: {type: string, maxLength: 1000, description: 'Perhaps several lines, ended by LF'}
+    Id: {type: string, minLength: 1, maxLength: 100, description: An opaque id}
+    ShortText: {type: string, maxLength: 100, description: A single line of text}
+    Note: {type: string, maxLength: 500, description: 'Text that may have several lines, separated by LF'}
+    Text: {type: string, maxLength: 1000, description: 'Text that may have several lines, separated by LF'}
     WrittenText: {allOf: [{$ref: '#/components/schemas/Text'}, {pattern: '\S'}]}
     Key: {type: string, pattern: '^[!-~]{1,128}$'}
     Time: {type: string, format: date-time, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]{3}Z$'}
     TimeOrNull: {anyOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
     Pence: {type: integer, minimum: 0}
-    SmallPence: {type: [integer, 'null'], minimum: 0, maximum: 10000000, description: 'Null or absent means none'}
-    NextCursor: {type: [string, 'null'], maxLength: 400, description: Null on the last page}
+    SmallPence: {type: [integer, 'null'], minimum: 0, maximum: 10000000, description: An amount in pence. Null or absent means no amount}
+    NextCursor: {type: [string, 'null'], maxLength: 400, description: The cursor of the next page. Null on the last page}
     Role: {enum: [CUSTOMER, RESTAURANT, COURIER, OPERATOR]}
     Service: {enum: [DELIVERY, COLLECTION]}
     Status: {enum: [AWAITING_PAYMENT, PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED]}
     Timestamp:
-      description: The number of updates from each replica manager. F is the number of forced updates.
+      description: 'A vector timestamp: the number of updates from each replica manager. F is the number of forced updates.'
       type: object
       additionalProperties: {type: integer, minimum: 0}
     NoFields: {type: object, additionalProperties: false}
@@ -5372,66 +5390,73 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         cuisines: {type: array, items: {type: string}}
-        distanceMetres: {type: [integer, 'null'], minimum: 0, description: 'Null if it is not known'}
+        distanceMetres: {type: [integer, 'null'], minimum: 0, description: Null if the distance is not known}
         openNow: {type: boolean}
         rating: {type: [number, 'null'], minimum: 1, maximum: 5, description: Null while there are no reviews}
         reviewCount: {type: integer, minimum: 0}
         deliveryFeePence: {$ref: '#/components/schemas/Pence'}
         minimumOrderPence: {$ref: '#/components/schemas/Pence'}
-        etaMinutes: {type: array, minItems: 2, maxItems: 2, items: {type: integer, minimum: 0}, description: 'The shortest and the longest time; without a distance, only that of the kitchen'}
-        source: {enum: [catalogue, osm, own], description: 'own was opened here; osm is from the map, with an invented menu and invented terms'}
-        degraded: {type: boolean, description: 'Live data is missing or out of date'}
+        etaMinutes: {type: array, minItems: 2, maxItems: 2, items: {type: integer, minimum: 0},
+          description: 'The shortest and the longest estimated time. If the distance is not known, it covers only the preparation'}
+        source: {enum: [catalogue, osm, own],
+          description: 'own: the restaurant was created on this site. osm: it comes from OpenStreetMap, with a made-up menu and delivery terms'}
+        degraded: {type: boolean, description: True if data from external providers is missing or out of date}
         fetchedAt: {type: string, format: date-time, description: 'When a real restaurant was last found in the open data'}
-        opensAt: {type: string, format: date-time, description: 'When a closed restaurant takes orders again; absent if that is not known'}
+        opensAt: {type: string, format: date-time, description: When a closed restaurant takes orders again. Absent if that time is not known}
         services: {type: array, items: {enum: [DELIVERY, COLLECTION]}}
         shop:
-          description: Only in lists, and from feature level 6 on.
+          description: The restaurant's shop page. Present only in lists, and from feature level 6 on.
           type: object
           additionalProperties: false
           required: [address]
           properties:
-            address: {type: string, description: 'The shop is at /r/ADDRESS'}
+            address: {type: string, description: The shop page is at /r/ADDRESS}
             colour: {$ref: '#/components/schemas/Colour'}
             logo: {$ref: '#/components/schemas/Picture'}
             cover: {$ref: '#/components/schemas/Picture'}
-        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'Absent in lists, and if the restaurant has stated none'}
-        feeByDistance: {type: boolean, description: 'Whether a longer way can cost more. Absent in lists, and below feature level 6'}
+        paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
+          description: 'Absent in lists, and if the restaurant has not set its payment methods'}
+        feeByDistance: {type: boolean, description: 'Whether delivery can cost more for a longer distance. Absent in lists, and below feature level 6'}
         opening:
           description: 'The opening hours, in London time. Absent in lists, and below feature level 6.'
           type: object
           additionalProperties: false
           required: [line, week, dates]
           properties:
-            line: {type: string, description: The week in one line}
-            until: {type: string, description: 'When the hours stop taking orders, like 22:30. Absent outside the hours, and if they go on for 24 hours'}
-            week: {type: object, description: 'By day, from mon to sun', additionalProperties: {$ref: '#/components/schemas/Spans'}}
+            line: {type: string, description: The weekly opening hours as one line of text}
+            until: {type: string,
+              description: 'When the restaurant stops taking orders, like 22:30. Absent outside the opening hours, and if it stays open for the next
+                24 hours'}
+            week: {type: object, description: 'The opening hours of each day, from mon to sun', additionalProperties: {$ref: '#/components/schemas/Spans'}}
             dates: {$ref: '#/components/schemas/Dates'}
         hygiene:
-          description: 'The rating by the Food Standards Agency, for real restaurants. Not part of `rating`.'
+          description: The Food Standards Agency's hygiene rating, for real restaurants. It does not affect `rating`.
           type: object
           additionalProperties: false
           required: [value, ratedOn]
           properties: {value: {type: string, description: 'In the words of the agency: "0" to "5", Pass ...'}, ratedOn: {type: [string, 'null']}}
     Colour: {type: string, pattern: '^#[0-9a-f]{6}$'}
-    Picture: {type: string, pattern: '^/(photos/[0-9a-f]{64}|assets/drawings/[a-z0-9-]+\.svg)$', description: 'A path. Fetch a photo with /small, /medium or /large behind it. Only the demo has drawings'}
+    Picture: {type: string, pattern: '^/(photos/[0-9a-f]{64}|assets/drawings/[a-z0-9-]+\.svg)$',
+      description: 'The path of a picture. To fetch a photo, append /small, /medium or /large. Only the demo has drawings instead of photos'}
     Shop:
       type: object
       additionalProperties: false
       required: [restaurantId, address, url, pictures]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
-        address: {type: string, description: 'The shop is at /r/ADDRESS'}
-        url: {type: string, description: 'The whole link. It begins with the setting publicUrl, or else with the origin of this request'}
+        address: {type: string, description: The shop page is at /r/ADDRESS}
+        url: {type: string,
+          description: "The shop page's full URL. It starts with the setting publicUrl or, without that setting, with the origin of this request"}
         colour: {$ref: '#/components/schemas/Colour'}
         logo: {$ref: '#/components/schemas/Picture'}
         cover: {$ref: '#/components/schemas/Picture'}
-        pictures: {type: object, description: 'By the id of the dish', additionalProperties: {$ref: '#/components/schemas/Picture'}}
+        pictures: {type: object, description: 'The pictures of the dishes, keyed by dish id', additionalProperties: {$ref: '#/components/schemas/Picture'}}
     ShopEdit:
-      description: What is left out or null stays as it is. An empty text removes colour, logo or cover.
+      description: Fields that are absent or null keep their value. An empty string removes colour, logo or cover.
       type: object
       additionalProperties: false
       properties:
-        address: {type: [string, 'null'], description: 'As people type it: "Nonna''s Pizza" gives nonnas-pizza'}
+        address: {type: [string, 'null'], description: 'Free text that is turned into a URL slug: "Nonna''s Pizza" becomes nonnas-pizza'}
         colour: {type: [string, 'null'], description: 'Three or six hex digits, with or without #'}
         logo: {type: [string, 'null'], description: 'The path of an uploaded photo'}
         cover: {type: [string, 'null'], description: 'The path of an uploaded photo'}
@@ -5458,12 +5483,12 @@ components:
         postcode: {type: string}
         latitude: {type: number}
         longitude: {type: number}
-        precision: {enum: [postcode, outcode], description: 'With outcode, the position is only approximate'}
+        precision: {enum: [postcode, outcode], description: 'With the value outcode, the coordinates are only approximate'}
         source: {enum: [catalogue, postcodes.io, osm]}
         fetchedAt: {type: [string, 'null'], format: date-time}
-        degraded: {type: boolean, description: 'Live data is missing or out of date'}
-        retired: {type: boolean, description: 'The postcode is no longer in use. Its position is still right.'}
-        addresses: {type: array, maxItems: 50, items: {type: string}, description: 'Addresses to suggest'}
+        degraded: {type: boolean, description: True if data from external providers is missing or out of date}
+        retired: {type: boolean, description: 'The postcode is no longer in use, but its coordinates are still correct.'}
+        addresses: {type: array, maxItems: 50, items: {type: string}, description: 'Addresses at this postcode, to suggest to the user'}
         attributions: {$ref: '#/components/schemas/Attributions'}
     Attributions: {type: array, items: {type: string}, description: 'Credits that must be shown with the data. Absent if none are needed.'}
     RestaurantPage:
@@ -5472,14 +5497,14 @@ components:
       required: [items, nextCursor, degraded]
       properties:
         elsewhere:
-          description: Only in the demo, if no restaurant delivers to the postcode - a town that has some
+          description: 'Demo only: if no restaurant delivers to the postcode, a town that has restaurants'
           type: object
           additionalProperties: false
           required: [name, postcode]
           properties: {name: {type: string}, postcode: {type: string}}
         items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Restaurant'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
-        degraded: {type: boolean, description: 'Live data is missing or out of date, so the list may be incomplete'}
+        degraded: {type: boolean, description: 'True if data from external providers is missing or out of date, so the list may be incomplete'}
         attributions: {$ref: '#/components/schemas/Attributions'}
     Menu:
       type: object
@@ -5487,7 +5512,7 @@ components:
       required: [restaurantId, demo, categories]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
-        demo: {type: boolean, description: 'Whether the dishes are invented. Then do not rely on their allergens.'}
+        demo: {type: boolean, description: 'Whether the dishes are made up for the demo. If so, do not rely on their allergens.'}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
     Category:
       type: object
@@ -5510,7 +5535,7 @@ components:
         portionsLeft: {type: integer, minimum: 0, description: 'Absent if the portions are not limited'}
         description: {type: string}
         allergensStated: {$ref: '#/components/schemas/AllergensStated'}
-        backAt: {type: string, format: date-time, description: 'When a dish that has run out can be had again'}
+        backAt: {type: string, format: date-time, description: When a dish that is out of stock becomes available again}
         options: {type: array, items: {$ref: '#/components/schemas/Option'}}
     Option:
       description: The customer must select from min to max different choices
@@ -5531,15 +5556,16 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         pricePence: {$ref: '#/components/schemas/Pence', description: 'Added to the price of the dish'}
-        diet: {type: array, items: {type: string}, description: 'The diets that it suits; absent if not stated'}
-        allergens: {type: array, items: {type: string}, description: 'What it adds to the dish; absent if not stated'}
-        onMenu: {type: boolean, description: 'False if it cannot be had; only its restaurant sees it then'}
+        diet: {type: array, items: {type: string}, description: The diets that this choice suits. Absent if the restaurant has not stated them}
+        allergens: {type: array, items: {type: string},
+          description: The allergens that this choice adds to the dish. Absent if the restaurant has not stated them}
+        onMenu: {type: boolean, description: False if the choice is unavailable. Only the restaurant sees unavailable choices}
     StockRequest:
       type: object
       additionalProperties: false
       required: [portions]
       properties:
-        portions: {type: [integer, 'null'], minimum: 0, maximum: 100000, description: 'Null means no limit'}
+        portions: {type: [integer, 'null'], minimum: 0, maximum: 100000, description: The number of portions left. Null means no limit}
     Stock:
       type: object
       additionalProperties: false
@@ -5550,9 +5576,11 @@ components:
         portions: {type: [integer, 'null'], minimum: 0, maximum: 100000}
 
     # Settings of restaurants.
-    AllergensStated: {type: boolean, description: 'If false, ask the restaurant: an empty list does not mean that there are none'}
+    AllergensStated: {type: boolean,
+      description: 'Whether the restaurant has stated the allergens. If false, ask the restaurant: an empty list does not mean that the dish has no
+        allergens'}
     NewRestaurant:
-      description: Needs a name, and a place - a postcode, or latitude and longitude
+      description: A new restaurant needs a name and a location, which is a postcode or latitude and longitude
       required: [name]
       allOf: [{$ref: '#/components/schemas/ProfileEdit'}]
     ProfileEdit:
@@ -5567,12 +5595,16 @@ components:
         postcode: {type: [string, 'null'], maxLength: 100}
         latitude: {type: [number, 'null'], minimum: -90, maximum: 90}
         longitude: {type: [number, 'null'], minimum: -180, maximum: 180}
-        delivery: {type: [boolean, 'null'], description: 'True at first'}
-        collection: {type: [boolean, 'null'], description: 'True at first'}
-        radiusMetres: {type: [integer, 'null'], minimum: 0, maximum: 50000, description: 'How far it delivers; 3000 at first'}
-        outcodes: {type: [array, 'null'], maxItems: 200, items: {type: string}, description: 'Deliver to these districts instead of a radius. A text may list several, like "LS1-5, ls7". Without a position, it is the own district at first.'}
-        fallbackOutcodes: {type: [array, 'null'], maxItems: 200, items: {type: string}, description: 'With a radius: the districts, besides the own one, for customers whose position is not known'}
-        preparationMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240, description: '20 at first'}
+        delivery: {type: [boolean, 'null'], description: True for a new restaurant}
+        collection: {type: [boolean, 'null'], description: True for a new restaurant}
+        radiusMetres: {type: [integer, 'null'], minimum: 0, maximum: 50000, description: The delivery radius. The default is 3000}
+        outcodes: {type: [array, 'null'], maxItems: 200, items: {type: string},
+          description: 'Postcode districts to deliver to, instead of a radius. One string may list several, like "LS1-5, ls7". For a restaurant
+            without coordinates, the default is its own district.'}
+        fallbackOutcodes: {type: [array, 'null'], maxItems: 200, items: {type: string},
+          description: "Used with a radius: the postcode districts, besides the restaurant's own, to which it delivers when a customer's coordinates
+            are unknown"}
+        preparationMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240, description: The default is 20}
     Profile:
       type: object
       additionalProperties: false
@@ -5585,34 +5617,35 @@ components:
         address: {type: string}
         phone: {type: string}
         postcode: {type: string}
-        latitude: {type: number, description: 'Absent, like the longitude, if only the district is known'}
+        latitude: {type: number, description: Latitude and longitude are absent if only the postcode district is known}
         longitude: {type: number}
         delivery: {type: boolean}
         collection: {type: boolean}
         radiusMetres: {type: integer}
-        outcodes: {type: array, items: {type: string}, description: 'If it is empty, the radius decides'}
-        fallbackOutcodes: {type: array, items: {type: string}, description: 'Absent if there are none'}
+        outcodes: {type: array, items: {type: string},
+          description: 'The postcode districts that the restaurant delivers to. If the list is empty, the radius applies'}
+        fallbackOutcodes: {type: array, items: {type: string}, description: Absent if there are no fallback districts}
         preparationMinutes: {type: integer}
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     LeftRows:
       type: array
-      description: Rows that did not become a dish
+      description: Rows of the file that were not imported as a dish
       items:
         type: object
         additionalProperties: false
         required: [row, name, reason]
         properties:
-          row: {type: [integer, 'null'], description: 'As a spreadsheet numbers it'}
+          row: {type: [integer, 'null'], description: 'The row number, as a spreadsheet shows it'}
           name: {type: [string, 'null']}
           reason: {enum: [NOT_A_DISH, NAME_MISSING, PRICE_MISSING, PRICE_UNCLEAR]}
-          currency: {type: string, description: 'With PRICE_UNCLEAR, if the price is not in pounds'}
+          currency: {type: string, description: The price's currency. Present with PRICE_UNCLEAR if the price is not in pounds}
     FileReading:
-      description: How a file was read, and what it has that the menu will not have, besides the rows in `left`
+      description: How a menu file was interpreted, and which parts of it were not imported, apart from the rows in `left`
       type: object
       additionalProperties: false
       required: [form, sheet, sheets, columns, unused, moreUnused]
       properties:
-        form: {type: [string, 'null'], description: 'Whose export it is, like Square. Null for a list made by hand'}
+        form: {type: [string, 'null'], description: 'The product that exported the file, such as Square. Null for a hand-made list'}
         sheet: {type: [string, 'null'], description: 'The sheet that was read'}
         sheets: {type: array, items: {type: string}}
         columns:
@@ -5628,8 +5661,8 @@ components:
               name: {type: [string, 'null']}
               example: {type: [string, 'null'], description: 'Its first filled cell'}
               use: {enum: [name, price, heading, description, size, diet, allergens, available, currency, options, structure, null],
-                description: 'Null if it was not used. structure: it ties rows together, or says which are dishes'}
-              guessed: {type: boolean, description: 'Its name does not settle the use, so the owner should check it'}
+                description: 'How the column was used; null if it was not used. structure means that it links rows, or marks which rows are dishes'}
+              guessed: {type: boolean, description: "True if the column's use was guessed because its name is ambiguous, so the owner should check it"}
         unused:
           type: array
           maxItems: 2000
@@ -5639,10 +5672,10 @@ components:
             required: [kind, name, row]
             properties:
               kind: {enum: [SHEET, COLUMN, EMPTY_COLUMN, ROW, OPTION, VALUE, PART],
-                description: 'OPTION is a modifier set or a choice, VALUE what a cell says, PART a part of JSON or of a web page'}
+                description: 'OPTION is a modifier set or a choice, VALUE is the content of a cell, and PART is a part of a JSON file or web page'}
               name: {type: string}
               row: {type: [integer, 'null']}
-        moreUnused: {type: integer, minimum: 0, description: 'How many did not fit into `unused`'}
+        moreUnused: {type: integer, minimum: 0, description: How many more unused parts did not fit into the list `unused`}
     Imported:
       type: object
       additionalProperties: false
@@ -5658,7 +5691,7 @@ components:
     FileRefusal: {enum: [PRICES_AMBIGUOUS, NO_PRICE_COLUMN, NOT_A_MENU, ENCODING_UNKNOWN, TOO_LARGE, TOO_MANY_DISHES, OTHER_CURRENCY,
       NO_SUCH_SHEET, NO_SUCH_COLUMN]}
     MenuFile:
-      description: The dishes of a file, or why it was refused
+      description: The dishes in a menu file, or the reason why the file was refused
       type: object
       additionalProperties: false
       properties:
@@ -5675,10 +5708,11 @@ components:
               section: {type: [string, 'null']}
               name: {type: string}
               description: {type: [string, 'null']}
-              pricePence: {type: integer, description: 'Of the cheapest size'}
+              pricePence: {type: integer, description: The price of the cheapest size}
               onMenu: {type: boolean}
               diet: {type: array, items: {$ref: '#/components/schemas/Diet'}}
-              allergens: {type: [array, 'null'], items: {$ref: '#/components/schemas/Allergen'}, description: 'Null if they are not stated'}
+              allergens: {type: [array, 'null'], items: {$ref: '#/components/schemas/Allergen'},
+                description: Null if the file does not state the allergens}
               options: {type: array, items: {type: object, additionalProperties: true, required: [name, min, max, choices]}}
     ListedRequest: {type: object, additionalProperties: false, required: [listed], properties: {listed: {type: boolean}}}
     Listed:
@@ -5691,7 +5725,9 @@ components:
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     AffectedOrders:
       type: array
-      description: 'Only in the answer to a change: open orders that this setting would no longer take, the next one first. They stay until the owner rejects them. Of more than 20,000 open orders, only those that are due last are looked at'
+      description: >-
+        Present only in the response to a change: the open orders that the new setting would refuse, earliest first. They stay open unless the owner
+        rejects them. If there are more than 20,000 open orders, only the 20,000 that are due last are checked
       items:
         type: object
         additionalProperties: false
@@ -5703,7 +5739,7 @@ components:
     DishOptions:
       type: [array, 'null']
       maxItems: 20
-      description: Replaces all options. Ids are made from the names if they are absent.
+      description: Replaces all options of the dish. Missing ids are derived from the names.
       items:
         type: object
         additionalProperties: false
@@ -5711,8 +5747,8 @@ components:
         properties:
           id: {type: [string, 'null'], maxLength: 100}
           name: {$ref: '#/components/schemas/ShortText'}
-          min: {type: [integer, 'null'], minimum: 0, description: '0 if absent'}
-          max: {type: [integer, 'null'], minimum: 1, description: 'All choices if absent'}
+          min: {type: [integer, 'null'], minimum: 0, description: The fewest choices that a customer must select. The default is 0}
+          max: {type: [integer, 'null'], minimum: 1, description: The most choices that a customer may select. The default is all of them}
           choices:
             type: array
             minItems: 1
@@ -5744,7 +5780,8 @@ components:
         allergens: {type: [array, 'null'], maxItems: 20, items: {$ref: '#/components/schemas/Allergen'}}
         onMenu: {type: [boolean, 'null'], default: true}
         description: {type: [string, 'null'], maxLength: 1000}
-        allergensStated: {type: [boolean, 'null'], description: 'True with an empty list says that the dish has none of the fourteen'}
+        allergensStated: {type: [boolean, 'null'],
+          description: True together with an empty list states that the dish contains none of the 14 regulated allergens}
         options: {$ref: '#/components/schemas/DishOptions'}
     DishEdit:
       description: Fields that are absent or null keep their value
@@ -5758,7 +5795,8 @@ components:
         allergens: {type: [array, 'null'], maxItems: 20, items: {$ref: '#/components/schemas/Allergen'}}
         onMenu: {type: [boolean, 'null']}
         description: {type: [string, 'null'], maxLength: 1000}
-        allergensStated: {type: [boolean, 'null'], description: 'True with an empty list says that the dish has none of the fourteen'}
+        allergensStated: {type: [boolean, 'null'],
+          description: True together with an empty list states that the dish contains none of the 14 regulated allergens}
         options: {$ref: '#/components/schemas/DishOptions'}
     KitchenDish:
       type: object
@@ -5784,7 +5822,7 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         items: {type: array, items: {$ref: '#/components/schemas/KitchenDish'}}
-        added: {type: integer, minimum: 0, description: 'How many dishes were added so far'}
+        added: {type: integer, minimum: 0, description: How many dishes the restaurant has added so far}
         addedMax: {type: integer, minimum: 0}
     Availability:
       type: object
@@ -5800,7 +5838,7 @@ components:
       type: array
       maxItems: 6
       items: {type: array, minItems: 2, maxItems: 2, items: {type: string, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$'}}
-      description: Start and end. If the end is before the start, it is on the next day.
+      description: Opening periods, each with a start and an end. An end before the start is on the next day.
     HoursRequest:
       type: object
       additionalProperties: false
@@ -5810,7 +5848,9 @@ components:
           type: [object, string]
           minProperties: 1
           maxLength: 1000
-          description: "The whole week, in London time. Days that are absent are closed. Days and times can also be written as people do: {'Mon-Fri': '9-5'}, or in one line: 'Mon-Fri 12-2, 5-10; Sat 12-11'."
+          description: >-
+            The opening hours of the whole week, in London time. The restaurant is closed on days that are absent. Days and times can also be written
+            informally, as in {'Mon-Fri': '9-5'}, or as one line: 'Mon-Fri 12-2, 5-10; Sat 12-11'.
           additionalProperties:
             anyOf:
               - {type: string}
@@ -5818,15 +5858,18 @@ components:
         dates:
           type: [object, 'null']
           maxProperties: 100
-          description: Dates with hours of their own, like 2026-12-25. An empty list means closed. If absent, the dates stay.
+          description: >-
+            Dates with special opening hours, like 2026-12-25. An empty list means closed on that date. If this field is absent, the special dates do
+            not change.
           additionalProperties:
             anyOf:
               - {type: string}
               - {type: array, maxItems: 6, items: {type: array, minItems: 2, maxItems: 2, items: {type: string}}}
-        lastOrdersMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240, description: 'So long before closing the last orders are taken'}
+        lastOrdersMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240,
+          description: How many minutes before closing the restaurant stops taking orders}
     Dates:
       type: object
-      description: Dates with hours of their own, like 2026-12-25. No spans mean closed.
+      description: Dates with special opening hours, like 2026-12-25. An empty list means closed on that date.
       additionalProperties: {$ref: '#/components/schemas/Spans'}
     Hours:
       type: object
@@ -5834,7 +5877,7 @@ components:
       required: [restaurantId, hours]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
-        line: {type: string, description: 'The week in one line, which can be sent back as hours'}
+        line: {type: string, description: 'The weekly opening hours as one line of text, which can be sent back as `hours`'}
         dates: {$ref: '#/components/schemas/Dates'}
         lastOrdersMinutes: {type: [integer, 'null']}
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
@@ -5855,8 +5898,8 @@ components:
       additionalProperties: false
       required: [hours, issue]
       properties:
-        hours: {type: [object, 'null'], description: 'By day, from mon to sun. Null if there is an issue', additionalProperties: {$ref: '#/components/schemas/Spans'}}
-        issue: {type: [string, 'null'], description: 'For the person who typed the line'}
+        hours: {type: [object, 'null'], description: 'The opening hours of each day, from mon to sun. Null if the line cannot be parsed', additionalProperties: {$ref: '#/components/schemas/Spans'}}
+        issue: {type: [string, 'null'], description: 'Why the line cannot be parsed, in words for the person who typed it'}
 
     PauseRequest:
       type: object
@@ -5886,10 +5929,14 @@ components:
       required: [minimumOrderPence, bands]
       properties:
         minimumOrderPence: {$ref: '#/components/schemas/DishPence'}
-        bands: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/FeeBand'}, description: 'In rising order of amount'}
-        zones: {type: [array, 'null'], maxItems: 10, items: {$ref: '#/components/schemas/FeeZone'}, description: 'In rising order of distance; absent keeps them'}
+        bands: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/FeeBand'},
+          description: 'The delivery fee bands, in ascending order of basket amount'}
+        zones: {type: [array, 'null'], maxItems: 10, items: {$ref: '#/components/schemas/FeeZone'},
+          description: 'The delivery zones, in ascending order of distance. If this field is absent, the zones do not change'}
     FeeZone:
-      description: From this distance on, delivery costs so much more, and the minimum order is another. A distance that is not known is in no zone.
+      description: >-
+        A delivery zone. From this distance on, delivery costs an extra fee and a different minimum order applies. No zone applies if the distance is
+        unknown.
       type: object
       additionalProperties: false
       required: [fromMetres, extraFeePence, minimumOrderPence]
@@ -5905,7 +5952,7 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         minimumOrderPence: {$ref: '#/components/schemas/Pence'}
         bands: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FeeBand'}}
-        radiusMetres: {type: integer, minimum: 0, description: 'Part of the profile'}
+        radiusMetres: {type: integer, minimum: 0, description: "The delivery radius, which is set in the restaurant's profile"}
         zones: {type: array, items: {$ref: '#/components/schemas/FeeZone'}}
 
     # Favourites and reordering.
@@ -5946,19 +5993,23 @@ components:
         endpoint: {type: string, maxLength: 2000}
         p256dh: {type: string, maxLength: 100, description: 'The browser''s public key, in base64url'}
         auth: {type: string, maxLength: 100, description: 'The browser''s secret, in base64url'}
-        purpose: {type: string, enum: [CUSTOMER, KITCHEN, COURIER], description: 'Your orders, a kitchen''s new orders, or offers'}
-        restaurantId: {$ref: '#/components/schemas/Id', description: Only for KITCHEN}
-        postcode: {type: string, maxLength: 100, description: 'Only for COURIER. Without it and without districts, offers come from everywhere.'}
-        withinMetres: {type: integer, minimum: 100, maximum: 30000, default: 5000, description: Around the postcode}
-        districts: {type: string, maxLength: 1000, description: 'Only for COURIER, in place of a postcode, as in: LS6, LS7'}
+        purpose: {type: string, enum: [CUSTOMER, KITCHEN, COURIER],
+          description: "What to be notified about: your own orders, a kitchen's new orders, or delivery offers"}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Only for the purpose KITCHEN}
+        postcode: {type: string, maxLength: 100,
+          description: 'Only for the purpose COURIER. Without a postcode or districts, the courier is notified of offers everywhere.'}
+        withinMetres: {type: integer, minimum: 100, maximum: 30000, default: 5000, description: The radius around the postcode}
+        districts: {type: string, maxLength: 1000,
+          description: 'Only for the purpose COURIER: postcode districts instead of a postcode, such as LS6, LS7'}
     PushSubscription:
       type: object
       additionalProperties: false
       required: [id, purpose, createdAt]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        purpose: {type: string, enum: [CUSTOMER, KITCHEN, COURIER], description: 'Your orders, a kitchen''s new orders, or offers'}
-        restaurantId: {$ref: '#/components/schemas/Id', description: Only for KITCHEN}
+        purpose: {type: string, enum: [CUSTOMER, KITCHEN, COURIER],
+          description: "What to be notified about: your own orders, a kitchen's new orders, or delivery offers"}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Only for the purpose KITCHEN}
         createdAt: {type: string, format: date-time}
     PushSubscriptions:
       type: object
@@ -6004,9 +6055,9 @@ components:
       required: [itemId, quantity]
       properties:
         itemId: {$ref: '#/components/schemas/Id'}
-        quantity: {type: integer, description: 'From 1 to 99. Other values are issues of the quote.'}
+        quantity: {type: integer, description: From 1 to 99. The quote reports any other value as an issue.}
         choices: {type: [array, 'null'], maxItems: 30, items: {$ref: '#/components/schemas/Id'}}
-        note: {type: [string, 'null'], maxLength: 200, description: 'For the kitchen, as in: no onions'}
+        note: {type: [string, 'null'], maxLength: 200, description: 'A note for the kitchen, such as "no onions"'}
     QuoteRequest:
       type: object
       additionalProperties: false
@@ -6014,12 +6065,14 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         service: {$ref: '#/components/schemas/Service'}
-        postcode: {type: [string, 'null'], maxLength: 100, description: 'In any spelling. Not needed for COLLECTION.'}
+        postcode: {type: [string, 'null'], maxLength: 100,
+          description: The delivery postcode; case and spacing are ignored. Not needed for COLLECTION.}
         lines: {type: [array, 'null'], maxItems: 50, items: {$ref: '#/components/schemas/BasketLine'}}
         voucher: {type: [string, 'null'], maxLength: 100}
         tipPence: {$ref: '#/components/schemas/SmallPence'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
-    WantedAt: {type: [string, 'null'], format: date-time, description: 'When the customer wants the food, at most 14 days ahead. Null: as soon as possible'}
+    WantedAt: {type: [string, 'null'], format: date-time,
+      description: 'When the customer wants the food, at most 14 days ahead. Null means as soon as possible'}
     Arrival:
       description: When the food is expected at the door, or can be collected
       type: object
@@ -6029,14 +6082,14 @@ components:
         from: {$ref: '#/components/schemas/Time'}
         to: {$ref: '#/components/schemas/Time'}
         preparationMinutes: {type: integer, minimum: 0}
-        travelMinutes: {type: integer, minimum: 0, description: '0 for a collection, and if it is not known'}
-        travelUnknown: {enum: [true], description: 'The distance is not known, so the times say when the food leaves the restaurant'}
+        travelMinutes: {type: integer, minimum: 0, description: '0 for collection, and if the travel time is not known'}
+        travelUnknown: {enum: [true], description: True if the distance is not known. The times then say when the food leaves the restaurant}
     Slot:
       type: object
       additionalProperties: false
       required: [at]
       properties:
-        at: {$ref: '#/components/schemas/Time', description: 'A value for wantedAt'}
+        at: {$ref: '#/components/schemas/Time', description: "The slot's time, to be sent as wantedAt"}
         ordersLeft: {type: integer, minimum: 1, description: 'Absent if the restaurant has no limit'}
     Slots:
       type: object
@@ -6045,14 +6098,14 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         date: {type: string, format: date}
-        perQuarter: {type: [integer, 'null'], description: 'Null if the restaurant has no limit'}
+        perQuarter: {type: [integer, 'null'], description: The most orders per 15-minute slot. Null if the restaurant has no limit}
         slots: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Slot'}}
     SlotLimitRequest:
       type: object
       additionalProperties: false
       required: [perQuarter]
       properties:
-        perQuarter: {type: [integer, 'null'], minimum: 0, maximum: 1000, description: 'Null for no limit'}
+        perQuarter: {type: [integer, 'null'], minimum: 0, maximum: 1000, description: The most orders per 15-minute slot. Null means no limit}
     SlotLimit:
       type: object
       additionalProperties: false
@@ -6073,16 +6126,18 @@ components:
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
         orderable: {type: boolean, description: 'True if there are no issues'}
-        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'Those that can be used for it now. Absent if the restaurant has stated none'}
+        paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
+          description: The payment methods that this basket can use now. Absent if the restaurant has not set its payment methods}
         issues: {type: array, items: {$ref: '#/components/schemas/QuoteIssue'}}
-        arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent if no orders are taken for this time'}
+        arrival: {$ref: '#/components/schemas/Arrival', description: Absent if the restaurant takes no orders for the requested time}
     TelephoneQuote:
       type: object
       additionalProperties: false
       required: [quote, waived]
       properties:
         quote: {$ref: '#/components/schemas/Quote'}
-        waived: {type: array, description: 'Why a customer could not order this online', items: {$ref: '#/components/schemas/QuoteIssue'}}
+        waived: {type: array,
+          description: 'The issues that would stop a customer from ordering this basket online, but are waived for a telephone order', items: {$ref: '#/components/schemas/QuoteIssue'}}
 
     QuotedLine:
       type: object
@@ -6092,14 +6147,15 @@ components:
         itemId: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         quantity: {type: integer, minimum: 0, maximum: 99}
-        unitPricePence: {$ref: '#/components/schemas/Pence', description: 'Including the choices'}
+        unitPricePence: {$ref: '#/components/schemas/Pence', description: 'The price of one portion, including the choices'}
         linePence: {$ref: '#/components/schemas/Pence'}
         choices: {type: array, maxItems: 30, items: {type: string}, description: 'Names of the choices'}
         diet: {type: array, items: {type: string}, description: 'The diets that the dish suits with these choices'}
-        allergens: {type: array, items: {type: string}, description: 'Those of the dish and its choices. Absent: ask the restaurant'}
-        note: {type: string, description: 'Absent if there is none'}
-        heading: {type: string, description: 'The dish''s heading; only if another dish of the menu has the same name'}
-        ordered: {type: integer, description: 'How many were ordered, if the kitchen has taken some off'}
+        allergens: {type: array, items: {type: string},
+          description: 'The allergens of the dish and its choices. If this field is absent, ask the restaurant'}
+        note: {type: string, description: Absent if the line has no note}
+        heading: {type: string, description: The dish's menu heading. Present only if another dish on the menu has the same name}
+        ordered: {type: integer, description: The quantity originally ordered. Present if the kitchen has reduced it}
     QuoteIssue:
       type: object
       additionalProperties: false
@@ -6120,15 +6176,19 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         service: {$ref: '#/components/schemas/Service'}
-        postcode: {type: [string, 'null'], maxLength: 100, description: 'In any spelling. Not needed for COLLECTION.'}
+        postcode: {type: [string, 'null'], maxLength: 100,
+          description: The delivery postcode; case and spacing are ignored. Not needed for COLLECTION.}
         lines: {type: [array, 'null'], maxItems: 50, items: {$ref: '#/components/schemas/BasketLine'}}
         voucher: {type: [string, 'null'], maxLength: 100}
         tipPence: {$ref: '#/components/schemas/SmallPence'}
         deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}]}
-        note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}], description: 'For the kitchen. Without `doorNote`, the courier gets it too'}
-        doorNote: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}], description: 'For whoever delivers. Send "" to keep `note` from the courier'}
-        expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, another total is refused'}
-        paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}], description: 'One that the quote names. Without it, the order is paid at the door'}
+        note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}],
+          description: 'A note for the kitchen. If there is no `doorNote`, the courier sees it too'}
+        doorNote: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}],
+          description: A note for the courier. Send "" to hide `note` from the courier}
+        expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different'}
+        paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}],
+          description: 'One of the payment methods that the quote lists. If absent, the order is paid at the door'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
       if: {properties: {service: {const: DELIVERY}}}
       then: {required: [deliverTo], properties: {deliverTo: {type: object, required: [line1], properties: {line1: {type: string, minLength: 1}}}}}
@@ -6138,9 +6198,11 @@ components:
       required: [name]
       properties:
         name: {$ref: '#/components/schemas/ShortText', minLength: 1}
-        line1: {type: [string, 'null'], maxLength: 100, description: 'The number or name of the house, and the street. Only DELIVERY needs it; without it, an order says "Collection".'}
+        line1: {type: [string, 'null'], maxLength: 100,
+          description: 'The house number or name, and the street. Required only for DELIVERY; without it, the order shows "Collection".'}
         line2: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}]}
-        phone: {type: [string, 'null'], maxLength: 100, description: 'For people, so an extension or a second number is fine. Needs 7 digits.'}
+        phone: {type: [string, 'null'], maxLength: 100,
+          description: 'Free text with at least 7 digits, so an extension or a second number is allowed.'}
     Order:
       type: object
       additionalProperties: false
@@ -6151,8 +6213,8 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         number: {$ref: '#/components/schemas/OrderNumber'}
         status: {$ref: '#/components/schemas/Status'}
-        settled: {type: boolean, description: 'Whether all replica managers have executed it'}
-        durability: {type: integer, minimum: 0, description: 'The number of disks that have it'}
+        settled: {type: boolean, description: Whether all replica managers have executed the order}
+        durability: {type: integer, minimum: 0, description: The number of replica managers that have the order on disk}
         restaurantId: {$ref: '#/components/schemas/Id'}
         restaurantName: {type: string}
         service: {$ref: '#/components/schemas/Service'}
@@ -6164,91 +6226,107 @@ components:
         serviceFeePence: {$ref: '#/components/schemas/Pence'}
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
-        toCollectPence: {$ref: '#/components/schemas/Pence', description: 'What the customer pays at the door; for a completed order, what was collected there. 0 for a lost or a waiting order'}
-        paid: {type: boolean, description: 'Whether the customer has paid all: online, or at the door of a completed order'}
-        unpaidPence: {type: integer, minimum: 1, description: 'Present if the food was handed over as paid, but the money was released or refunded'}
-        owedPence: {type: integer, minimum: 1, description: 'Present if refunds have failed, so that the restaurant has to repay this'}
-        payment: {$ref: '#/components/schemas/OrderPayment', description: 'Absent if all that is known is that it is paid at the door'}
+        toCollectPence: {$ref: '#/components/schemas/Pence',
+          description: 'The amount that the customer pays at the door; for a completed order, the amount that was collected there. 0 if the order
+            awaits online payment, or ended without being completed'}
+        paid: {type: boolean, description: 'Whether the customer has paid in full, either online or, for a completed order, at the door'}
+        unpaidPence: {type: integer, minimum: 1,
+          description: 'Present if the food was handed over as paid, but the card hold was released or the payment refunded'}
+        owedPence: {type: integer, minimum: 1, description: The amount that the restaurant must repay because refunds failed. Absent if there is none}
+        payment: {$ref: '#/components/schemas/OrderPayment',
+          description: Absent if the order is paid at the door and nothing more is known about its payment}
         deliverTo:
-          description: Null for COLLECTION, and for couriers unless the delivery is theirs and is not over
+          description: Null for COLLECTION. Couriers see it only while they are assigned to the delivery and it is not finished
           anyOf:
             - {type: 'null'}
             - allOf: [{$ref: '#/components/schemas/DeliverTo'}]
               required: [name, line1, line2, phone]
-        note: {type: [string, 'null'], description: 'For the kitchen. The courier finds the note for the door here'}
-        doorNote: {type: string, description: 'Absent if the order has only one note. The kitchen sees it only if it delivers itself, or if it may speak of an allergy'}
-        drivers: {$ref: '#/components/schemas/Drivers', description: 'As the restaurant had chosen when the order was placed. Absent for PUBLIC'}
-        handedOver: {const: true, description: 'Present while the courier is one whom the restaurant has chosen'}
-        erased: {const: true, description: 'Present if its personal data is erased. Name, first line and reasons then read Erased; postcode, phone and notes are null'}
-        byTelephone: {const: true, description: 'Present if the restaurant has entered the order for a caller'}
-        mentionsAllergy: {type: boolean, description: 'Whether a note, for the order or for a dish, may speak of an allergy'}
+        note: {type: [string, 'null'], description: 'The note for the kitchen. For a courier, this field contains the delivery note instead'}
+        doorNote: {type: string,
+          description: 'The delivery note. Absent if the order has only one note. The kitchen sees it only if the restaurant delivers the order
+            itself, or if the note may mention an allergy'}
+        drivers: {$ref: '#/components/schemas/Drivers',
+          description: "The restaurant's choice of who is offered the delivery, at the time of the order. Absent for PUBLIC"}
+        handedOver: {const: true, description: Present while the delivery is assigned to a driver whom the restaurant chose}
+        erased: {const: true,
+          description: "Present if the order's personal data is erased. The name, first address line and reasons then read Erased; postcode, phone and
+            notes are null"}
+        byTelephone: {const: true, description: Present if the restaurant entered the order for a telephone customer}
+        mentionsAllergy: {type: boolean, description: Whether a note on the order or on a dish may mention an allergy}
         placedAt: {$ref: '#/components/schemas/Time'}
-        answerBy: {type: [string, 'null'], format: date-time, description: 'When the order expires; null if the restaurant has answered'}
+        answerBy: {type: [string, 'null'], format: date-time,
+          description: When the order expires unless the restaurant responds. Null after the restaurant has responded}
         readyAt: {$ref: '#/components/schemas/TimeOrNull'}
         events: {type: array, minItems: 1, items: {$ref: '#/components/schemas/OrderEvent'}}
-        courier: {type: [string, 'null'], description: 'The account of the courier who has the delivery'}
-        courierName: {type: string, description: 'The name of that account; absent while no courier has the delivery'}
-        wantedAt: {$ref: '#/components/schemas/Time', description: 'Absent for an order for as soon as possible'}
-        arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent when it is not on its way any more'}
-        distanceMetres: {type: integer, minimum: 0, description: 'From the postcode to the restaurant; only in the offers around a postcode, and only if both positions are known'}
+        courier: {type: [string, 'null'], description: The account of the courier who is assigned to the delivery}
+        courierName: {type: string, description: The name of the courier's account. Absent while no courier is assigned}
+        wantedAt: {$ref: '#/components/schemas/Time', description: The scheduled time. Absent if the order is for as soon as possible}
+        arrival: {$ref: '#/components/schemas/Arrival', description: Absent when the order is no longer in progress}
+        distanceMetres: {type: integer, minimum: 0,
+          description: 'The distance from the postcode to the restaurant. Present only in the offers around a postcode, and only if both coordinates
+            are known'}
     Way: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE, UNPAID],
-      description: 'AT_DOOR: nobody has said whether in cash or by card. UNPAID: handed over as paid, but the money was released or refunded'}
+      description: 'How an order was paid. AT_DOOR: at the door, but it is not recorded whether in cash or by card. UNPAID: the food was handed over
+        as paid, but the card hold was released or the payment refunded'}
     MoneyTaken:
       type: object
       additionalProperties: false
-      description: The cash book of the days' orders, also of those that are open or lost
+      description: The money received and refunded for the period's orders, including orders that are open or were never completed
       required: [ways, toCardsPence, byHandPence, leftPence, underWayPence, owedPence, overpaidPence, unpaidPence, drivers]
       properties:
         ways:
           type: array
-          description: What was charged or collected, before any refund. An order that was paid in two ways counts for both
+          description: The amounts charged or collected by payment method, before refunds. An order that was paid with two methods counts for both
           items:
             type: object
             additionalProperties: false
             required: [way, orders, totalPence]
             properties: {way: {$ref: '#/components/schemas/Way'}, orders: {type: integer}, totalPence: {type: integer}}
-        toCardsPence: {type: integer, minimum: 0, description: 'Refunds that Stripe has made'}
-        byHandPence: {type: integer, minimum: 0, description: 'What the restaurant has given back itself'}
-        leftPence: {type: integer, description: 'What came in, less those two'}
-        underWayPence: {type: integer, minimum: 0, description: 'Refunds that Stripe has yet to make'}
+        toCardsPence: {type: integer, minimum: 0, description: Refunds that Stripe has paid to cards}
+        byHandPence: {type: integer, minimum: 0, description: Refunds that the restaurant has paid itself}
+        leftPence: {type: integer, description: 'The money received, minus `toCardsPence` and `byHandPence`'}
+        underWayPence: {type: integer, minimum: 0, description: Refunds that are pending at Stripe}
         owedPence: {type: integer, minimum: 0, description: 'Refunds that have failed'}
-        unpaidPence: {type: integer, minimum: 0, description: 'Food that was handed over as paid, but whose money was released or refunded'}
-        overpaidPence: {type: integer, minimum: 0, description: 'Collected at the door for orders that an operator has corrected since, and not refunded yet'}
+        unpaidPence: {type: integer, minimum: 0,
+          description: 'The value of food that was handed over as paid, although the card hold was released or the payment refunded'}
+        overpaidPence: {type: integer, minimum: 0,
+          description: 'Money collected at the door that is due back to customers because an operator later corrected their orders, and is not yet
+            refunded'}
         drivers:
           type: array
           maxItems: 1001
-          description: What each has collected at doors, with tips and fees
+          description: The amount that each driver has collected at the door, including tips and fees
           items:
             type: object
             additionalProperties: false
             required: [orders, cashPence, cardPence, notStatedPence]
             properties:
-              id: {type: string, description: 'The account. Absent if the driver is not known, and for all beyond 1,000'}
+              id: {type: string, description: "The driver's account. Absent if the driver is not known, and for all drivers after the first 1,000"}
               name: {type: string}
               orders: {type: integer}
               cashPence: {type: integer}
               cardPence: {type: integer}
               notStatedPence: {type: integer}
-    VatPercent: {type: integer, enum: [20, 5, 0], description: 'Absent if no rate is stated'}
+    VatPercent: {type: integer, enum: [20, 5, 0], description: The VAT rate. Absent if the restaurant has not set one}
     VatRequest:
       type: object
       additionalProperties: false
-      description: Fields that are left out keep their value, and empty texts remove it.
+      description: Fields that are left out keep their value. An empty string removes a field's value.
       properties:
-        number: {type: string, description: 'As people type it, such as GB 123 4567 89. Without one, receipts show no VAT'}
-        name: {type: string, maxLength: 100, description: 'The seller''s name, if it is not the restaurant''s'}
-        address: {type: string, maxLength: 500, description: 'Required with a number, unless the profile has one'}
+        number: {type: string, description: 'The VAT number in any usual format, such as GB 123 4567 89. Without a VAT number, receipts show no VAT'}
+        name: {type: string, maxLength: 100, description: "The seller's name, if it differs from the restaurant's name"}
+        address: {type: string, maxLength: 500, description: "Required with a VAT number, unless the restaurant's profile has an address"}
         rates:
           type: array
           maxItems: 1301
-          description: Applied in this order, to the dishes that are there now
+          description: The rates are applied in this order, to the dishes that are on the menu now
           items:
             type: object
             additionalProperties: false
             required: [of]
             properties:
               of: {enum: [ALL_DISHES, HEADING, DISH, DELIVERY]}
-              which: {type: string, maxLength: 100, description: 'The heading, or the dish''s id'}
+              which: {type: string, maxLength: 100, description: "The menu heading, or the dish's id"}
               percent: {$ref: '#/components/schemas/VatPercent'}
     VatSetting:
       type: object
@@ -6256,10 +6334,10 @@ components:
       required: [restaurantId, dishes]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
-        number: {type: string, description: 'Such as GB123456789'}
+        number: {type: string, description: 'The VAT number, such as GB123456789'}
         name: {type: string}
         address: {type: string}
-        profileAddress: {type: string, description: 'What receipts have without `address`'}
+        profileAddress: {type: string, description: The address that receipts show if `address` is not set}
         deliveryPercent: {$ref: '#/components/schemas/VatPercent'}
         dishes:
           type: array
@@ -6278,10 +6356,11 @@ components:
       required: [kind, orderId, number, status, seller, placedAt, lines, subtotalPence, discountPence, deliveryFeePence,
         serviceFeePence, tipPence, totalPence, vat, paid, refunds, notes]
       properties:
-        kind: {enum: [ORDER_SUMMARY, RECEIPT, VAT_RECEIPT], description: 'Only VAT_RECEIPT is a simplified VAT invoice. `notes` says why not'}
+        kind: {enum: [ORDER_SUMMARY, RECEIPT, VAT_RECEIPT],
+          description: 'Only VAT_RECEIPT is a simplified VAT invoice. For other kinds, `notes` says why the receipt is not one'}
         orderId: {$ref: '#/components/schemas/Id'}
         number: {type: string, description: 'The order''s short number, which is not unique'}
-        status: {type: string, description: 'The order''s'}
+        status: {type: string, description: The order's status}
         seller:
           type: object
           additionalProperties: false
@@ -6310,7 +6389,7 @@ components:
         totalPence: {$ref: '#/components/schemas/Pence'}
         vat:
           type: array
-          description: The total by rates. Empty if the seller had no VAT number when the order was placed
+          description: The total, split by VAT rate. Empty if the seller had no VAT number when the order was placed
           items:
             type: object
             additionalProperties: false
@@ -6327,7 +6406,7 @@ components:
             required: [way, pence]
             properties: {way: {$ref: '#/components/schemas/Way'}, pence: {$ref: '#/components/schemas/Pence'}}
         refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}}
-        notes: {type: array, items: {type: string}, description: 'Sentences that belong on the paper'}
+        notes: {type: array, items: {type: string}, description: Sentences to print on the receipt}
     Takings:
       type: object
       additionalProperties: false
@@ -6336,7 +6415,7 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         from: {type: string, format: date}
         to: {type: string, format: date}
-        orders: {type: integer, minimum: 0, description: 'Completed orders; only these are in the sums'}
+        orders: {type: integer, minimum: 0, description: The number of completed orders. Only completed orders are included in the totals}
         totalPence: {type: integer, minimum: 0}
         tipPence: {type: integer, minimum: 0}
         deliveryFeePence: {type: integer, minimum: 0}
@@ -6355,18 +6434,19 @@ components:
         dishes:
           type: array
           maxItems: 20
-          description: The dishes that were sold most
+          description: The best-selling dishes
           items:
             type: object
             additionalProperties: false
             required: [name, quantity, totalPence]
             properties:
               itemId: {$ref: '#/components/schemas/Id', description: 'Absent below feature level 6'}
-              name: {type: string, description: 'As in its newest order'}
-              heading: {type: string, description: 'Only if another dish of the menu had the same name'}
+              name: {type: string, description: The dish's name in its most recent order}
+              heading: {type: string, description: Present only if another dish on the menu had the same name}
               quantity: {type: integer}
               totalPence: {type: integer}
-    OrderNumber: {type: string, pattern: '^[DFHKMRWX]{2} [0-9]{3}$', description: 'For people, who call it out. Two orders can have the same one'}
+    OrderNumber: {type: string, pattern: '^[DFHKMRWX]{2} [0-9]{3}$',
+      description: A short order number for staff and customers to say aloud. Two orders can have the same number}
     PaymentMethod: {enum: [CASH, CARD_AT_DOOR, ONLINE]}
     PaymentMethods: {type: array, maxItems: 3, items: {$ref: '#/components/schemas/PaymentMethod'}}
     PaymentsRequest:
@@ -6379,17 +6459,18 @@ components:
       type: object
       additionalProperties: false
       properties:
-        account: {type: [string, 'null'], maxLength: 100, description: 'Such as acct_1Nv0FGQ9RKHgCVdK. Null, absent or empty takes it away'}
+        account: {type: [string, 'null'], maxLength: 100,
+          description: 'A Stripe Connect account id, such as acct_1Nv0FGQ9RKHgCVdK. Null, absent or empty removes the account'}
     Payments:
       type: object
       additionalProperties: false
       required: [restaurantId, methods, onlinePossible]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
-        methods: {$ref: '#/components/schemas/PaymentMethods', description: 'What the restaurant has stated; empty if it has not'}
-        onlinePossible: {type: boolean, description: 'Whether customers can pay online if `methods` has ONLINE'}
-        whyNotOnline: {type: string, description: 'For people; absent if it is possible'}
-        account: {type: string, description: 'The Stripe Connect account. Only for operators, and only in a marketplace'}
+        methods: {$ref: '#/components/schemas/PaymentMethods', description: The payment methods that the restaurant has set. Empty if it has set none}
+        onlinePossible: {type: boolean, description: 'Whether customers can pay online, provided that `methods` includes ONLINE'}
+        whyNotOnline: {type: string, description: A human-readable reason why online payment is not possible. Absent if it is possible}
+        account: {type: string, description: 'The Stripe Connect account. Shown only to operators, and only in a marketplace'}
     PayAtDoor:
       type: object
       additionalProperties: false
@@ -6401,24 +6482,30 @@ components:
       additionalProperties: false
       required: [reason]
       properties:
-        pence: {type: [integer, 'null'], minimum: 1, maximum: 10000000, description: 'Null or absent means all that is left'}
-        reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}], description: 'The customer reads it'}
+        pence: {type: [integer, 'null'], minimum: 1, maximum: 10000000,
+          description: The amount to refund. Null or absent means the whole refundable amount}
+        reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}],
+          description: 'The reason for the refund, which is shown to the customer'}
     OrderPayment:
       type: object
       additionalProperties: false
       required: [onlinePence, takenPence, refunds]
       properties:
-        method: {$ref: '#/components/schemas/PaymentMethod', description: 'Absent if nobody has said how it is paid at the door'}
-        online: {enum: [UNPAID, HELD, TAKEN, RELEASING, RELEASED], description: 'Where the money stands at Stripe. Absent if the order was never to be paid there'}
-        onlinePence: {$ref: '#/components/schemas/Pence', description: 'What is held or taken there, less automatic refunds'}
-        takenPence: {$ref: '#/components/schemas/Pence', description: 'What the card was charged, before any refund'}
-        url: {type: string, description: 'The page to pay on. It comes a moment after the order, and goes when the order stops waiting'}
-        payBy: {$ref: '#/components/schemas/Time', description: 'When a waiting order ends'}
+        method: {$ref: '#/components/schemas/PaymentMethod', description: Absent if the order is paid at the door and no payment method was chosen}
+        online: {enum: [UNPAID, HELD, TAKEN, RELEASING, RELEASED],
+          description: The state of the payment at Stripe. Absent if the order was never meant to be paid online}
+        onlinePence: {$ref: '#/components/schemas/Pence', description: 'The amount held or captured at Stripe, minus automatic refunds'}
+        takenPence: {$ref: '#/components/schemas/Pence', description: 'The amount charged to the card, before refunds'}
+        url: {type: string,
+          description: "The URL of Stripe's payment page. It appears shortly after the order is placed, and disappears when the order no longer awaits
+            payment"}
+        payBy: {$ref: '#/components/schemas/Time', description: When the order ends if it is still awaiting payment}
         openedAt: {$ref: '#/components/schemas/Time', description: 'When an order that was to be paid online reached the kitchen'}
         refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}, description: 'Always empty for couriers'}
-        dispute: {type: string, description: 'The state of a dispute, in the words of Stripe. Couriers do not see it'}
+        dispute: {type: string, description: 'The status of a dispute, as Stripe names it. Couriers do not see it'}
         handedOverAsPaid: {const: true, description: 'Present if the order was shown as paid online when it was completed'}
-        collectedPence: {$ref: '#/components/schemas/Pence', description: 'What was collected at the door. Present only after an operator has corrected the order'}
+        collectedPence: {$ref: '#/components/schemas/Pence',
+          description: The amount collected at the door. Present only after an operator has corrected the order}
     Refund:
       type: object
       additionalProperties: false
@@ -6426,10 +6513,11 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         pence: {$ref: '#/components/schemas/Pence'}
-        state: {enum: [WANTED, STOPPED, PENDING, DONE, FAILED, BY_HAND], description: 'STOPPED was not made. FAILED is owed. BY_HAND was given back by the restaurant itself'}
-        reason: {type: string, description: 'Absent if the refund was made at Stripe'}
+        state: {enum: [WANTED, STOPPED, PENDING, DONE, FAILED, BY_HAND],
+          description: 'STOPPED: the refund was not made. FAILED: the restaurant owes the money. BY_HAND: the restaurant paid the refund itself'}
+        reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
-        automatic: {type: boolean, description: 'Whether it follows from a cancelled or shortened order'}
+        automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
     OrderEvent:
       type: object
       additionalProperties: false
@@ -6439,7 +6527,7 @@ components:
           HANDED_OVER, TAKEN_BACK, REFUND]}
         at: {$ref: '#/components/schemas/Time'}
         by: {enum: [customer, restaurant, courier, system, operator]}
-        reason: {type: string, description: 'Absent if none was given'}
+        reason: {type: string, description: Absent if no reason was given}
     OrderPage:
       type: object
       additionalProperties: false
@@ -6448,24 +6536,25 @@ components:
         items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Order'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
         districts: {type: array, maxItems: 20, items: {type: string},
-          description: 'Only for the offers of an area that goes by districts, and not by distance'}
+          description: The postcode districts of the area. Present only for offers that are selected by district and not by distance}
     ListEvent:
-      description: The whole list. It replaces what you had.
+      description: The whole list, which replaces the client's copy.
       type: object
       additionalProperties: false
       required: [watch, items, more]
       properties:
         watch: {type: string}
         items: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Order'}}
-        more: {type: boolean, description: 'Whether the list was cut at its limit'}
+        more: {type: boolean, description: Whether the list was truncated at its size limit}
     OrderChangedEvent:
-      description: A new or changed order. Remove it if you have it, and put it behind `after`.
+      description: >-
+        A new or changed order. Remove the order from your copy of the list if it is there, and insert it after the order whose id is in `after`.
       type: object
       additionalProperties: false
       required: [watch, after, order]
       properties:
         watch: {type: string}
-        after: {type: [string, 'null'], description: 'The id of the order before it; null for the first'}
+        after: {type: [string, 'null'], description: The id of the preceding order in the list. Null if this order is the first}
         order: {$ref: '#/components/schemas/Order'}
     OrderGoneEvent:
       description: An order has left the list.
@@ -6476,13 +6565,13 @@ components:
         watch: {type: string}
         id: {$ref: '#/components/schemas/Id'}
     MoreEvent:
-      description: The list is now cut at its limit, or no longer.
+      description: The list has become truncated at its size limit, or is no longer truncated.
       type: object
       additionalProperties: false
       required: [watch, more]
       properties:
         watch: {type: string}
-        more: {type: boolean, description: 'Whether the list was cut at its limit'}
+        more: {type: boolean, description: Whether the list was truncated at its size limit}
     MessagesEvent:
       description: The first page of the inbox.
       type: object
@@ -6511,8 +6600,8 @@ components:
             additionalProperties: false
             required: [line, quantity]
             properties:
-              line: {type: integer, minimum: 0, maximum: 49, description: 'The place in the lines of the order, from 0'}
-              quantity: {type: integer, minimum: 0, maximum: 99, description: 'How many are left'}
+              line: {type: integer, minimum: 0, maximum: 49, description: 'The index of the line in the order, starting at 0'}
+              quantity: {type: integer, minimum: 0, maximum: 99, description: The quantity that remains}
         reason: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}]}
     RequiredReason:
       type: object
@@ -6538,9 +6627,10 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         status: {$ref: '#/components/schemas/Status'}
-        courier: {type: [string, 'null'], description: 'Null if nobody has the delivery'}
+        courier: {type: [string, 'null'], description: Null if no courier is assigned to the delivery}
     Drivers: {enum: [PUBLIC, OWN, OWN_FIRST],
-      description: "The restaurant's own drivers are always offered a delivery. Approved couriers are at once, never, or 15 minutes after the kitchen got the order"}
+      description: "Who is offered a restaurant's deliveries. Its own drivers always are. Approved couriers are offered a delivery immediately, never,
+        or 15 minutes after the kitchen received the order"}
     DriversRequest:
       type: object
       additionalProperties: false
@@ -6558,7 +6648,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        driver: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}], description: 'The name of one of the restaurant''s drivers. Absent: the caller'}
+        driver: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}],
+          description: The name of one of the restaurant's drivers. The default is the caller}
 
     # Unique names and vouchers.
     NameRequest:
@@ -6574,7 +6665,7 @@ components:
       required: [kind, name, owner]
       properties:
         kind: {enum: [ACCOUNT, RESTAURANT]}
-        name: {type: string, description: 'In the spelling that is shown'}
+        name: {type: string, description: The name as it is displayed}
         owner: {$ref: '#/components/schemas/Id'}
     Voucher:
       type: object
@@ -6583,8 +6674,9 @@ components:
       properties:
         code: {type: string, description: '3 to 32 letters, digits and dashes'}
         discountPence: {type: integer, minimum: 1, maximum: 10000000}
-        limit: {type: integer, minimum: 1, maximum: 1000000, description: 'The number of uses in total'}
-        limitPerCustomer: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: 'The number of uses for each customer. Absent means no such limit.'}
+        limit: {type: integer, minimum: 1, maximum: 1000000, description: How many times the voucher can be used in total}
+        limitPerCustomer: {type: [integer, 'null'], minimum: 1, maximum: 1000000,
+          description: How many times each customer can use the voucher. Absent means no limit per customer.}
 
     IssuedVoucher:
       type: object
@@ -6595,8 +6687,8 @@ components:
         discountPence: {$ref: '#/components/schemas/Pence'}
         limit: {type: integer, minimum: 1}
         limitPerCustomer: {type: [integer, 'null'], minimum: 1}
-        used: {type: integer, minimum: 0, description: 'Orders that came to nothing give their use back'}
-        restaurantId: {type: [string, 'null'], description: 'The only restaurant that takes it; null for all'}
+        used: {type: integer, minimum: 0, description: How many times the voucher was used. Orders that end without being completed are not counted}
+        restaurantId: {type: [string, 'null'], description: The only restaurant at which the voucher is valid. Null if it is valid at all restaurants}
         ended: {type: boolean}
 
     VoucherPage:
@@ -6634,7 +6726,7 @@ components:
         text: {type: string}
         at: {$ref: '#/components/schemas/Time'}
         read: {type: boolean, description: 'Present only in an inbox'}
-        mentionsAllergy: {type: boolean, description: 'Whether the text may speak of an allergy; present only in the messages about an order'}
+        mentionsAllergy: {type: boolean, description: Whether the text may mention an allergy. Present only in messages about an order}
     MessagePage:
       type: object
       additionalProperties: false
@@ -6701,23 +6793,23 @@ components:
         text: {type: [string, 'null']}
         by: {type: string}
         at: {$ref: '#/components/schemas/Time'}
-        id: {$ref: '#/components/schemas/Id', description: 'A changed review has a new one. Absent below feature level 6'}
+        id: {$ref: '#/components/schemas/Id', description: An edited review gets a new id. Absent below feature level 6}
         answer:
           type: object
-          description: The restaurant's. Absent if it has given none
+          description: The restaurant's reply. Absent if it has not replied
           additionalProperties: false
           required: [text, at, reviewChanged]
           properties:
             text: {type: string}
             at: {$ref: '#/components/schemas/Time'}
-            reviewChanged: {type: boolean, description: 'Whether it answers an earlier version of the review'}
+            reviewChanged: {type: boolean, description: Whether the reply was written for an earlier version of the review}
 
     ReviewAnswerRequest:
       type: object
       additionalProperties: false
       required: [text]
       properties:
-        text: {type: [string, 'null'], maxLength: 1000, description: 'Null takes the answer back'}
+        text: {type: [string, 'null'], maxLength: 1000, description: Null deletes the reply}
 
     # Accounts.
     AccountRequest:
@@ -6737,7 +6829,7 @@ components:
         name: {type: string}
         role: {$ref: '#/components/schemas/Role'}
         customerId: {$ref: '#/components/schemas/Id', description: 'The customer whose orders belong to the account'}
-    Looked: {type: integer, minimum: 0, description: 'How many this page has looked at. It can have no items although more pages follow'}
+    Looked: {type: integer, minimum: 0, description: How many entries were scanned for this page. A page can be empty even though more pages follow}
     SoughtRestaurants:
       type: object
       additionalProperties: false
@@ -6757,7 +6849,7 @@ components:
         postcode: {type: [string, 'null']}
         phone: {type: [string, 'null']}
         listed: {type: boolean}
-        owner: {type: [string, 'null'], description: The name of the account}
+        owner: {type: [string, 'null'], description: The name of the owner's account}
     SoughtAccounts:
       type: object
       additionalProperties: false
@@ -6771,19 +6863,21 @@ components:
       additionalProperties: false
       required: [id, kind, pence]
       properties:
-        id: {type: string, description: Unique in its order}
+        id: {type: string, description: "The problem's id, which is unique within its order"}
         kind:
           enum: [OWED, REFUND_STOPPED, NOT_PAID, KEPT, DISPUTE, FAILING, PAYMENT_UNKNOWN, SECOND_PAYMENT, PAYMENT_MISSING, REFUNDED_TWICE,
             PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED]
           description: >-
-            OWED: a refund has failed. REFUND_STOPPED: a person's refund was not made. NOT_PAID: the food was cooked, but the money online
-            was released or refunded. KEPT: Stripe has taken what the book has released. DISPUTE: one is open or lost. FAILING: the calls
-            to Stripe keep failing. PAYMENT_UNKNOWN: the book lacks a payment. SECOND_PAYMENT: the book has another one. PAYMENT_MISSING:
-            Stripe lacks a payment. REFUNDED_TWICE: Stripe has refunded what was repaid by hand. The last three need no person: the
-            comparison has asked Stripe, so that the book follows.
-        about: {type: string, description: 'The id of the refund or payment, or the state of the dispute'}
+            OWED: a refund has failed. REFUND_STOPPED: a manual refund was not made. NOT_PAID: the food was cooked, but the online payment was
+            released or refunded. KEPT: Stripe has captured money that the payment ledger shows as released. DISPUTE: a dispute is open or lost.
+            FAILING: the calls to Stripe keep failing. PAYMENT_UNKNOWN: Stripe has a payment that the ledger lacks. SECOND_PAYMENT: the ledger has a
+            different payment for the order. PAYMENT_MISSING: the ledger has a payment that Stripe lacks. REFUNDED_TWICE: Stripe has refunded money
+            that was also repaid by hand. The three kinds that end in _DIFFERED
+            need no manual action: the reconciliation has fetched Stripe's state, so
+            the ledger is corrected automatically.
+        about: {type: string, description: 'The id of the refund or payment, or the status of the dispute'}
         pence: {$ref: '#/components/schemas/Pence'}
-        words: {type: string, description: What Stripe has said}
+        words: {type: string, description: Stripe's message}
     OrderCases:
       type: object
       additionalProperties: false
@@ -6815,7 +6909,7 @@ components:
       additionalProperties: false
       required: [account]
       properties:
-        account: {type: string, maxLength: 500, description: "Empty for the key's own"}
+        account: {type: string, maxLength: 500, description: The Stripe account. Empty for the account that the Stripe API key belongs to}
     Difference:
       type: object
       additionalProperties: false
@@ -6835,16 +6929,17 @@ components:
         refunds: {type: integer, minimum: 0}
         disputes: {type: integer, minimum: 0}
         differences: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/Difference'}}
-        more: {type: integer, minimum: 0, description: 'How many differences are not named. They are mended or become cases all the same'}
+        more: {type: integer, minimum: 0,
+          description: How many more differences were found than are listed. They too are corrected or reported as payment problems}
     Comparison:
       type: object
       additionalProperties: false
       required: [account]
       properties:
-        account: {type: string, description: "Empty for the key's own"}
+        account: {type: string, description: The Stripe account. Empty for the account that the Stripe API key belongs to}
         last: {$ref: '#/components/schemas/ComparisonReport'}
         nextAt: {$ref: '#/components/schemas/Time'}
-        failure: {type: string, description: Why the last try has failed}
+        failure: {type: string, description: Why the last attempt to reconcile failed}
     Comparisons:
       type: object
       additionalProperties: false
@@ -6863,7 +6958,7 @@ components:
           required: [id, name, role]
           properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, role: {$ref: '#/components/schemas/Role'}}
         orders: {type: integer, minimum: 0, maximum: 1000}
-        moreOrders: {type: boolean, description: Whether there are more than were counted}
+        moreOrders: {type: boolean, description: Whether there are more orders than were counted}
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]
@@ -6906,16 +7001,16 @@ components:
           properties:
             pence: {$ref: '#/components/schemas/Pence'}
             refundId: {$ref: '#/components/schemas/Id'}
-            lines: {type: array, maxItems: 50, items: {type: object}, description: 'The `quantity` that is left of each `line`'}
+            lines: {type: array, maxItems: 50, items: {type: object}, description: The remaining `quantity` of each `line`}
             role: {$ref: '#/components/schemas/Role'}
             job: {$ref: '#/components/schemas/Job'}
             erasureId: {$ref: '#/components/schemas/Id'}
-            months: {type: integer, minimum: 1, description: The retention}
+            months: {type: integer, minimum: 1, description: The retention period}
             changes:
               type: array
               description: >-
-                The fields of the settings, and `addressExceptions`. `from` is null if there was no value or the default counted. Of `mailFrom`
-                only the domain is kept.
+                The changed fields of the settings, or `addressExceptions`. `from` is null if there was no value or the default applied. For
+                `mailFrom`, only the domain is logged.
               items:
                 type: object
                 additionalProperties: false
@@ -6936,15 +7031,17 @@ components:
         items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/Order'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
         looked: {$ref: '#/components/schemas/Looked'}
-        restaurantsLeft: {type: integer, minimum: 0, description: 'How many are still to be looked at. For UNANSWERED, all count as one'}
+        restaurantsLeft: {type: integer, minimum: 0,
+          description: 'How many restaurants remain to be scanned. For UNANSWERED, all restaurants together count as one'}
     ErasureRequest:
       type: object
       additionalProperties: false
       properties:
-        password: {type: string, maxLength: 500, description: 'Of the account that is logged in'}
-        account: {type: string, maxLength: 100, description: 'For operators: a name or an id, also of a deleted account'}
-        orderIds: {type: array, minItems: 1, maxItems: 1000, description: For operators, items: {$ref: '#/components/schemas/Id'}}
-        wholeCustomer: {type: boolean, default: false, description: 'Also all else of the guests, the callers and the one account that these orders belong to'}
+        password: {type: string, maxLength: 500, description: The password of the account that is logged in}
+        account: {type: string, maxLength: 100, description: 'Operators only: the name or id of the account to erase, which may be a deleted account'}
+        orderIds: {type: array, minItems: 1, maxItems: 1000, description: 'Operators only: the orders to erase', items: {$ref: '#/components/schemas/Id'}}
+        wholeCustomer: {type: boolean, default: false,
+          description: 'Also erase all other data of the guests, telephone customers and the one account that placed these orders'}
     Erasure:
       type: object
       additionalProperties: false
@@ -6954,11 +7051,12 @@ components:
         kind: {enum: [PERSON, RETENTION]}
         stage: {enum: [ASKED, GATHERING, ERASING, PURGING, COMPLETE]}
         askedAt: {$ref: '#/components/schemas/Time'}
-        completedAt: {$ref: '#/components/schemas/TimeOrNull', description: 'Null while it is open, and if a restore has completed it'}
-        orders: {type: integer, minimum: 0, description: 'How many it has erased so far'}
-        missing: {type: array, description: 'The replica managers that it waits for', items: {type: string}}
-        openOrderCount: {type: integer, minimum: 0, description: 'How many orders have to finish first'}
-        openOrders: {type: array, description: 'Their ids; empty for all but the person and operators', items: {$ref: '#/components/schemas/Id'}}
+        completedAt: {$ref: '#/components/schemas/TimeOrNull',
+          description: 'Null while the erasure is in progress, and if a restore from a backup completed it'}
+        orders: {type: integer, minimum: 0, description: How many orders have been erased so far}
+        missing: {type: array, description: The replica managers that the erasure is waiting for, items: {type: string}}
+        openOrderCount: {type: integer, minimum: 0, description: How many open orders must finish before the erasure continues}
+        openOrders: {type: array, description: The ids of the open orders. Empty for everyone except operators and the person being erased, items: {$ref: '#/components/schemas/Id'}}
     ErasurePage:
       type: object
       additionalProperties: false
@@ -6984,13 +7082,13 @@ components:
             deleted: {type: boolean}
             approval: {enum: [APPROVED, WAITING, WITHDRAWN, null]}
             jobs: {$ref: '#/components/schemas/Jobs'}
-            restaurants: {type: array, description: 'Those that it owns', items: {$ref: '#/components/schemas/Id'}}
+            restaurants: {type: array, description: The restaurants that the account owns, items: {$ref: '#/components/schemas/Id'}}
         names: {type: array, items: {type: string}}
         orders: {type: array, items: {$ref: '#/components/schemas/Order'}}
-        deliveries: {type: array, description: 'Made as a courier; without their customers', items: {$ref: '#/components/schemas/Order'}}
+        deliveries: {type: array, description: 'The deliveries that the person made as a courier, without customer data', items: {$ref: '#/components/schemas/Order'}}
         messages:
           type: array
-          description: Written and received
+          description: The messages that the person sent and received
           items:
             type: object
             additionalProperties: false
@@ -7005,10 +7103,10 @@ components:
               at: {$ref: '#/components/schemas/Time'}
               written: {type: boolean}
         notices: {type: array, items: {$ref: '#/components/schemas/Notice'}}
-        reviews: {type: array, description: 'Every version', items: {$ref: '#/components/schemas/Review'}}
+        reviews: {type: array, description: Every version of the person's reviews, items: {$ref: '#/components/schemas/Review'}}
         reviewAnswers:
           type: array
-          description: What restaurants have said to them
+          description: The restaurants' replies to the person's reviews
           items:
             type: object
             additionalProperties: false
@@ -7019,7 +7117,7 @@ components:
               at: {$ref: '#/components/schemas/Time'}
         favourites:
           type: array
-          description: Every change
+          description: Every change to the person's favourites
           items:
             type: object
             additionalProperties: false
@@ -7030,7 +7128,7 @@ components:
               at: {$ref: '#/components/schemas/Time'}
         emails:
           type: array
-          description: Every change; null removes the address
+          description: Every change to the person's e-mail address. Null means that the address was removed
           items:
             type: object
             additionalProperties: false
@@ -7040,7 +7138,7 @@ components:
               at: {$ref: '#/components/schemas/Time'}
         devices:
           type: array
-          description: Every change of a push subscription, without its keys
+          description: Every change to a push subscription, without its keys
           items:
             type: object
             additionalProperties: false
@@ -7050,12 +7148,12 @@ components:
               kind: {enum: [CUSTOMER, KITCHEN, COURIER]}
               restaurantId: {type: [string, 'null']}
               service: {type: [string, 'null'], description: 'The host of the push service'}
-              area: {type: [object, 'null'], description: 'Where a courier works'}
+              area: {type: [object, 'null'], description: The area in which a courier works}
               removed: {type: boolean}
               at: {$ref: '#/components/schemas/Time'}
         addresses:
           type: array
-          description: All that were ever saved
+          description: All delivery addresses that the person ever saved
           items:
             type: object
             additionalProperties: false
@@ -7070,7 +7168,7 @@ components:
               at: {$ref: '#/components/schemas/Time'}
         mails:
           type: array
-          description: Those that were to be sent
+          description: The e-mails that were queued for the person
           items:
             type: object
             additionalProperties: false
@@ -7084,13 +7182,13 @@ components:
       additionalProperties: false
       required: [retentionMonths, postcodeLookups, openData, stripe, mail, push, webhooks, sessionHours, guestCookieDays, tokenCookieDays]
       properties:
-        retentionMonths: {type: [integer, 'null'], description: 'Null if personal data stays until somebody asks'}
-        postcodeLookups: {type: boolean, description: 'Whether postcodes go to postcodes.io'}
-        openData: {type: boolean, description: 'Whether OpenStreetMap and the Food Standards Agency are asked about areas'}
+        retentionMonths: {type: [integer, 'null'], description: Null if personal data is kept until its erasure is requested}
+        postcodeLookups: {type: boolean, description: Whether postcodes are sent to postcodes.io}
+        openData: {type: boolean, description: Whether the cluster queries OpenStreetMap and the Food Standards Agency about areas}
         stripe: {type: boolean}
         mail: {type: boolean}
-        push: {type: boolean, description: 'Whether devices can subscribe to push messages'}
-        webhooks: {type: boolean, description: 'Whether any restaurant or operator has a webhook that gets orders'}
+        push: {type: boolean, description: Whether devices can subscribe to push notifications}
+        webhooks: {type: boolean, description: Whether any restaurant or operator has a webhook that receives orders}
         sessionHours: {type: integer}
         guestCookieDays: {type: integer}
         tokenCookieDays: {type: integer}
@@ -7112,7 +7210,8 @@ components:
         customerId: {$ref: '#/components/schemas/Id'}
         createdAt: {$ref: '#/components/schemas/Time'}
         deleted: {type: boolean}
-        approval: {enum: [APPROVED, WAITING, WITHDRAWN], description: 'Only for couriers. WAITING ones work while the cluster is open to couriers'}
+        approval: {enum: [APPROVED, WAITING, WITHDRAWN],
+          description: Only for couriers. A courier with the status WAITING can work while the setting `openToCouriers` is on}
         jobs: {$ref: '#/components/schemas/Jobs'}
     ApprovalRequest:
       type: object
@@ -7173,8 +7272,8 @@ components:
         restaurants: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/Id'}, description: 'The restaurants that the account owns'}
         jobs: {$ref: '#/components/schemas/Jobs'}
         permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, OWN]}},
-          description: 'What each of your jobs comes with, by the id of the restaurant. Owners and operators have all permissions'}
-        deliversForAll: {type: boolean, description: 'Whether you may take the deliveries that are offered to all'}
+          description: 'The permissions that each of your jobs grants, keyed by restaurant id. Owners and operators have all permissions'}
+        deliversForAll: {type: boolean, description: Whether you may claim the deliveries that are offered to all couriers}
     NewPassword: {type: string, minLength: 8, maxLength: 200, description: 'The most common passwords are refused'}
     PasswordChange:
       type: object
@@ -7192,7 +7291,8 @@ components:
 
     # Staff and links.
     Job: {enum: [MANAGER, COOK, DRIVER]}
-    Jobs: {type: object, maxProperties: 50, additionalProperties: {$ref: '#/components/schemas/Job'}, description: 'By the id of the restaurant'}
+    Jobs: {type: object, maxProperties: 50, additionalProperties: {$ref: '#/components/schemas/Job'},
+      description: "The account's jobs, keyed by restaurant id"}
     JobRequest:
       type: object
       additionalProperties: false
@@ -7214,12 +7314,13 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Employee'}}
-    LinkPurpose: {enum: [SET_UP, OPERATOR, OWNER, STAFF, RESET], description: 'SET_UP creates an operator, but only while the cluster has none'}
+    LinkPurpose: {enum: [SET_UP, OPERATOR, OWNER, STAFF, RESET],
+      description: 'SET_UP creates an operator account, but only while the cluster has no operator'}
     WebhookEventType:
       description: >-
-        Most stand for an entry of the order's `events`. `order.claimed` and `order.unclaimed`: a courier has taken the delivery, or given it back.
-        `order.payment_released`: the held money is gone although the order goes on; see `toCollectPence` and `unpaidPence`.
-        `order.refund`: one for each of `payment.refunds`, also for an automatic one and one made in Stripe's dashboard.
+        Most event types correspond to an entry in the order's `events`. `order.claimed` and `order.unclaimed`: a courier has claimed or released the
+        delivery. `order.payment_released`: the card hold was released although the order continues; see `toCollectPence` and `unpaidPence`.
+        `order.refund`: sent once for each entry of `payment.refunds`, including automatic refunds and those made in Stripe's dashboard.
         `order.refund_failed`: see `owedPence`.
       enum: [order.placed, order.accepted, order.expired, order.rejected, order.cancelled, order.preparing, order.ready, order.out_for_delivery,
         order.delivery_failed, order.completed, order.delayed, order.shortened, order.handed_over, order.taken_back, order.claimed, order.unclaimed,
@@ -7240,9 +7341,11 @@ components:
       additionalProperties: false
       required: [url]
       properties:
-        restaurantId: {anyOf: [{$ref: '#/components/schemas/Id'}, {type: 'null'}], description: 'Null or absent means all restaurants'}
+        restaurantId: {anyOf: [{$ref: '#/components/schemas/Id'}, {type: 'null'}],
+          description: Null or absent means that the webhook receives events from all restaurants}
         url: {type: string, maxLength: 500}
-        types: {type: [array, 'null'], minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/WebhookEventType'}, description: 'Null or absent means all'}
+        types: {type: [array, 'null'], minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/WebhookEventType'},
+          description: The event types to send. Null or absent means all types}
     WebhookSwitch:
       type: object
       additionalProperties: false
@@ -7255,12 +7358,13 @@ components:
       required: [id, url, state, createdAt]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        restaurantId: {$ref: '#/components/schemas/Id', description: Absent if it is for all restaurants}
-        url: {type: string, description: Without its path if the owner has changed}
-        types: {type: array, items: {$ref: '#/components/schemas/WebhookEventType'}, description: Absent if it gets all}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Absent if the webhook is for all restaurants}
+        url: {type: string, description: The webhook's URL. Its path is hidden if the restaurant's owner has changed}
+        types: {type: array, items: {$ref: '#/components/schemas/WebhookEventType'}, description: Absent if the webhook receives all event types}
         state:
           enum: ['ON', 'OFF', OWNER_CHANGED, KEY_REPLACED]
-          description: Only ON is sent anything. After a change of the restaurant's owner or of the cluster key, a webhook can only be removed
+          description: >-
+            Events are sent only in the state ON. After the restaurant's owner or the cluster key has changed, a webhook can only be removed
         createdAt: {$ref: '#/components/schemas/Time'}
         secret: {type: string, pattern: '^whsec_[A-Za-z0-9+/]{43}=$'}
     Webhooks:
@@ -7282,36 +7386,39 @@ components:
             additionalProperties: false
             required: [id, type, timestamp, state, tries]
             properties:
-              id: {$ref: '#/components/schemas/Id', description: 'The receiver gets it as `webhook-id`'}
+              id: {$ref: '#/components/schemas/Id', description: "The delivery's id, which the receiver gets as `webhook-id`"}
               type: {$ref: '#/components/schemas/WebhookEventType'}
               timestamp: {$ref: '#/components/schemas/Time'}
               orderId: {$ref: '#/components/schemas/Id'}
               orderNumber: {type: string}
               state: {enum: [WAITING, SENDING, DELIVERED, GIVEN_UP]}
-              tries: {type: integer, minimum: 0, description: 'With those that were left out because the receiver was known to be down'}
+              tries: {type: integer, minimum: 0,
+                description: 'The number of attempts, including those that were skipped because the receiver was known to be down'}
               nextTryAt: {$ref: '#/components/schemas/Time'}
-              note: {type: string, description: "How the last try went. Of the receiver's answer, it has only the status"}
+              note: {type: string, description: The result of the last attempt. It includes only the status code of the receiver's response}
     AddressExceptions:
       type: object
       additionalProperties: false
       required: [addresses]
       properties:
-        addresses: {type: array, maxItems: 100, items: {type: string}, description: 'Each a host and a port'}
+        addresses: {type: array, maxItems: 100, items: {type: string}, description: Each entry is a host and a port}
     LinkRequest:
       type: object
       additionalProperties: false
       required: [purpose]
       properties:
         purpose: {$ref: '#/components/schemas/LinkPurpose'}
-        restaurantId: {anyOf: [{$ref: '#/components/schemas/Id'}, {type: 'null'}], description: 'Required for STAFF. With OWNER, a restaurant without an owner that the new one gets'}
-        job: {anyOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}], description: 'Only for STAFF, and required there'}
-        account: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}], description: 'The name of the account. Only for RESET, and required there'}
+        restaurantId: {anyOf: [{$ref: '#/components/schemas/Id'}, {type: 'null'}],
+          description: 'Required for STAFF. With OWNER, a restaurant without an owner that is given to the new owner'}
+        job: {anyOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}], description: 'Required for STAFF, and not allowed otherwise'}
+        account: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}],
+          description: 'The name of the account. Required for RESET, and not allowed otherwise'}
     IssuedLink:
       type: object
       additionalProperties: false
       required: [path, secret, expiresAt]
       properties:
-        path: {type: string, pattern: '^/join#[0-9a-f]{32}$', description: 'Put the address of a front end before it'}
+        path: {type: string, pattern: '^/join#[0-9a-f]{32}$', description: The link's path. Prefix it with the URL of a front end}
         secret: {type: string, pattern: '^[0-9a-f]{32}$'}
         expiresAt: {$ref: '#/components/schemas/Time'}
     Email:
@@ -7329,14 +7436,14 @@ components:
       required: [cause, detail, at]
       properties:
         cause: {type: string, enum: [STOPPED, MAILBOX_LIMIT, SENDER_LIMIT, CLUSTER_LIMIT, NO_MAILBOX, NOT_DELIVERED]}
-        detail: {type: string, description: 'Why the last mail was not sent, for people'}
+        detail: {type: string, description: A human-readable reason why the last e-mail was not sent}
         at: {type: string, format: date-time}
     EmailEdit:
       type: object
       additionalProperties: false
       required: [email]
       properties:
-        email: {type: string, minLength: 1, description: 'As people type it, also with a name or mailto:'}
+        email: {type: string, minLength: 1, description: 'An e-mail address. A display name or the prefix mailto: is allowed'}
     MailSecret:
       type: object
       additionalProperties: false
@@ -7386,14 +7493,14 @@ components:
       additionalProperties: false
       required: [restaurantId, restaurantName, service, reached, money, receipt]
       properties:
-        phone: {type: string, description: 'The restaurant''s'}
+        phone: {type: string, description: The restaurant's phone number}
         service: {enum: [DELIVERY, COLLECTION]}
-        reached: {type: array, items: {type: string}, description: 'The statuses of the order''s events, each once'}
+        reached: {type: array, items: {type: string}, description: 'The statuses that the order has reached, each listed once'}
         restaurantId: {type: string}
         restaurantName: {type: string}
-        expected: {type: string, description: 'When the food comes, as a sentence'}
-        reason: {type: string, description: 'Why the restaurant or an operator has ended the order'}
-        money: {type: string, description: 'What is paid or comes back, in sentences'}
+        expected: {type: string, description: A sentence that says when the food is expected}
+        reason: {type: string, description: Why the restaurant or an operator ended the order}
+        money: {type: string, description: Sentences that say what has been paid and what will be refunded}
         receipt: {$ref: '#/components/schemas/Receipt'}
     Mails:
       type: object
@@ -7406,13 +7513,13 @@ components:
       additionalProperties: false
       required: [id, kind, state, at]
       properties:
-        id: {type: string, description: 'Its Message-ID begins with this'}
-        kind: {type: string, description: 'CONFIRM, RESET, TEST, or what happened to the order'}
+        id: {type: string, description: The e-mail's Message-ID starts with this id}
+        kind: {type: string, description: 'CONFIRM, RESET, TEST, or the order event that caused the e-mail'}
         orderId: {type: string}
         state: {type: string, enum: [WANTED, TAKEN, DONE, GIVEN_UP]}
         at: {type: string, format: date-time}
         nextAt: {type: string, format: date-time}
-        note: {type: string, description: 'How the last try went'}
+        note: {type: string, description: The result of the last attempt to send the e-mail}
     LinkSecret:
       type: object
       additionalProperties: false
@@ -7442,14 +7549,14 @@ components:
     # For operators.
     Business: {enum: [ONE_RESTAURANT, MARKETPLACE]}
     ServiceFee:
-      description: What a delivery costs on top, as a share of its dishes. Three zeros mean no fee
+      description: The service fee added to a delivery, as a share of the price of its dishes. If all three fields are 0, there is no fee
       type: object
       additionalProperties: false
       required: [percent, minPence, maxPence]
       properties:
         percent: {type: integer, minimum: 0, maximum: 25}
         minPence: {type: integer, minimum: 0, maximum: 2000}
-        maxPence: {type: integer, minimum: 0, maximum: 2000, description: 'At least minPence'}
+        maxPence: {type: integer, minimum: 0, maximum: 2000, description: Must be at least minPence}
     Settings:
       type: object
       additionalProperties: false
@@ -7457,14 +7564,17 @@ components:
       properties:
         business: {$ref: '#/components/schemas/Business'}
         serviceFee: {$ref: '#/components/schemas/ServiceFee'}
-        openToCouriers: {type: boolean, description: 'Whether couriers who have signed up work without an approval'}
-        postcodeLookups: {type: boolean, description: 'Whether postcodes are sent to an outside provider'}
-        onlinePayments: {type: boolean, description: 'Whether customers can pay online. Off until an operator chooses, except on a playground'}
-        publicUrl: {type: string, description: 'Where customers reach the cluster. Links in mails, previews and QR codes begin with it. Absent until an operator sets it'}
-        mailFrom: {type: string, description: 'The address from which mails come. Absent while mail is off'}
-        retentionMonths: {type: integer, minimum: 1, maximum: 120, description: 'After so many calendar months, the personal data of an order is erased. Absent if it is kept until somebody asks'}
+        openToCouriers: {type: boolean, description: Whether couriers who sign up can work without an operator's approval}
+        postcodeLookups: {type: boolean, description: Whether postcodes are sent to an external provider}
+        onlinePayments: {type: boolean,
+          description: 'Whether customers can pay online. Off until an operator turns it on, except on a playground cluster'}
+        publicUrl: {type: string,
+          description: "The site's public URL. Links in e-mails, link previews and QR codes start with it. Absent until an operator sets it"}
+        mailFrom: {type: string, description: The sender address of e-mails. Absent while e-mail is disabled}
+        retentionMonths: {type: integer, minimum: 1, maximum: 120,
+          description: "An order's personal data is erased after this many calendar months. Absent if the data is kept until its erasure is requested"}
         playground: {const: true, description: 'Present if this front end was started with --playground'}
-        demo: {type: boolean, description: 'Whether the cluster has the invented restaurants'}
+        demo: {type: boolean, description: Whether the cluster has the made-up demo restaurants}
         needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
     SettingsEdit:
       type: object
@@ -7474,9 +7584,13 @@ components:
         serviceFee: {anyOf: [{$ref: '#/components/schemas/ServiceFee'}, {type: 'null'}]}
         openToCouriers: {type: [boolean, 'null']}
         onlinePayments: {type: [boolean, 'null']}
-        publicUrl: {type: [string, 'null'], description: 'Such as https://order.example.org, or only the host. An empty text removes it'}
-        mailFrom: {type: [string, 'null'], description: 'An e-mail address switches mail on, and needs publicUrl. An empty text switches it off'}
-        retentionMonths: {type: [integer, 'null'], minimum: 0, maximum: 120, description: 'Older orders begin to lose their personal data at once, which cannot be undone. 0 keeps it until somebody asks'}
+        publicUrl: {type: [string, 'null'],
+          description: "The site's public URL, such as https://order.example.org, or only the host name. An empty string removes it"}
+        mailFrom: {type: [string, 'null'],
+          description: 'Setting a sender address enables e-mail, and requires publicUrl. An empty string disables e-mail'}
+        retentionMonths: {type: [integer, 'null'], minimum: 0, maximum: 120,
+          description: 'The personal data of older orders starts to be erased immediately, which cannot be undone. 0 keeps the data until its erasure
+            is requested'}
         postcodeLookups: {type: [boolean, 'null']}
     Cluster:
       type: object
@@ -7499,7 +7613,7 @@ components:
               level: {$ref: '#/components/schemas/KnownLevel'}
         replicaManagers: {type: array, items: {$ref: '#/components/schemas/ReplicaManager'}}
     ReplicaManager:
-      description: The numbers are null if the replica manager has never answered
+      description: The numeric fields are null if the replica manager has never responded
       type: object
       additionalProperties: false
       required: [name, url, status, valueTimestamp, replicaTimestamp, logLength, heldUpdates, heldQueries, lastHeardMillis, stateDigest, release, level]
@@ -7517,10 +7631,10 @@ components:
         release: {$ref: '#/components/schemas/Release'}
         level: {$ref: '#/components/schemas/KnownLevel'}
     Release:
-      description: The release that the process runs. The first release does not report it, so it is null.
+      description: The release that the process runs. Null for the first release, which does not report it.
       type: [string, 'null']
     KnownLevel:
-      description: The highest feature level that the process supports. Null if the process does not answer.
+      description: The highest feature level that the process supports. Null if the process does not respond.
       type: [integer, 'null']
       minimum: 1
     ReplicaStatusOrder:
@@ -7530,14 +7644,14 @@ components:
       properties:
         status: {enum: [ACTIVE, OVERLOADED, OFFLINE, AUTO]}
     Chaos:
-      description: Injected faults. Those that are absent are off.
+      description: The faults to inject. Faults that are absent are turned off.
       type: object
       additionalProperties: false
       properties:
-        killed: {type: boolean, description: 'Ends the process at once, like kill -9'}
+        killed: {type: boolean, description: 'Kills the process immediately, like kill -9'}
         gossipPaused: {type: boolean}
-        cut: {description: 'Names of replica managers. All messages to and from them are dropped.', type: array, maxItems: 64, items: {type: string}}
-        delayMillis: {description: 'The delay of all messages to and from each replica manager, by its name', type: object, maxProperties: 64,
+        cut: {description: Names of other replica managers. All messages to and from them are dropped., type: array, maxItems: 64, items: {type: string}}
+        delayMillis: {description: 'The delay added to all messages to and from each replica manager, keyed by its name', type: object, maxProperties: 64,
           additionalProperties: {type: integer, minimum: 1, maximum: 10000}}
     ClusterFrame:
       type: object
@@ -7547,12 +7661,12 @@ components:
         frame: {type: integer, minimum: 1}
         at: {$ref: '#/components/schemas/Time'}
         frontEnd: {description: 'The front end that sent the frame', type: string}
-        playground: {description: Whether everybody may inject faults, type: boolean}
+        playground: {description: Whether anyone may inject faults, type: boolean}
         cluster: {$ref: '#/components/schemas/Cluster'}
-        details: {description: 'By name. Replica managers that do not answer are absent.', type: object,
+        details: {description: 'The details of each replica manager, keyed by name. Replica managers that do not respond are absent.', type: object,
           additionalProperties: {$ref: '#/components/schemas/ReplicaDetails'}}
     ReplicaDetails:
-      description: The status page of a replica manager. Counters start at 0 when it starts.
+      description: The status page of a replica manager. Counters restart at 0 when the process starts.
       type: object
       additionalProperties: false
       required: [orderedStatus, degraded, starting, executed, callsAnswered, p95Micros, callsOfFrontEnds, peers, held, chaos, providers]
@@ -7565,9 +7679,9 @@ components:
         inputsWaiting: {type: integer, minimum: 0}
         callsRefused: {type: integer, minimum: 0}
         callsTooLate: {type: integer, minimum: 0}
-        executed: {description: 'The number of records since the cluster was created', type: integer, minimum: 0}
+        executed: {description: The number of log records executed since the cluster was created, type: integer, minimum: 0}
         callsAnswered: {type: object, additionalProperties: {type: integer, minimum: 0}}
-        p95Micros: {description: 'For the calls of the last minute. Null if there were none.', type: [integer, 'null'], minimum: 0}
+        p95Micros: {description: The 95th percentile latency of the calls in the last minute. Null if there were no calls., type: [integer, 'null'], minimum: 0}
         callsOfFrontEnds: {type: object, additionalProperties: {type: integer, minimum: 0}}
         peers:
           type: array
@@ -7585,7 +7699,7 @@ components:
               gossipHeard: {type: integer, minimum: 0}
               recordsHeard: {type: integer, minimum: 0}
         held:
-          description: The first of the calls that are held back
+          description: The first few calls in the hold-back queue
           type: array
           items:
             type: object
@@ -7628,21 +7742,21 @@ components:
             required: [name, steps]
             properties:
               name: {type: string}
-              steps: {description: 'Empty if the replica manager does not answer', type: array, maxItems: 128, items: {$ref: '#/components/schemas/ClusterStep'}}
+              steps: {description: Empty if the replica manager does not respond, type: array, maxItems: 128, items: {$ref: '#/components/schemas/ClusterStep'}}
     ClusterStep:
-      description: An update is named by eight characters of its order's id, those behind `o-`.
+      description: One step of the protocol. An update is identified by the eight characters that follow `o-` in its order's id.
       type: object
       additionalProperties: false
       required: [number, atMicros, kind, records]
       properties:
-        number: {description: 'Grows by one with each step, and begins again when the process starts', type: integer, minimum: 1}
-        atMicros: {description: 'Since 1970, by the clock of the replica manager', type: integer}
+        number: {description: 'Increases by one with each step, and restarts when the process starts', type: integer, minimum: 1}
+        atMicros: {description: "Microseconds since 1970, by the replica manager's clock", type: integer}
         kind: {enum: [CALLED, ANSWERED, SENT, HEARD, LOGGED, APPLIED, WAITING]}
         with: {description: 'The front end or replica manager at the other end of a message', type: string}
-        message: {description: 'The same at both ends', type: string}
+        message: {description: "The message's id, which is the same at the sender and the receiver", type: string}
         update: {type: string}
         records:
-          description: At most eight. With WAITING, those that held calls wait for.
+          description: At most eight log records. With WAITING, the records that held-back calls are waiting for.
           type: array
           maxItems: 8
           items:
@@ -7661,7 +7775,7 @@ components:
       required: [timestamp, pending]
       properties:
         timestamp: {$ref: '#/components/schemas/Timestamp'}
-        pending: {description: 'Your own writes that you have not read yet. Any one record of a write is enough.', type: array, items: {type: array, items: {$ref: '#/components/schemas/RecordName'}}}
+        pending: {description: "Your own writes that you have not read yet. A write can have several log records; a replica manager needs only one of them.", type: array, items: {type: array, items: {$ref: '#/components/schemas/RecordName'}}}
     OrderPlaces:
       type: object
       additionalProperties: false
@@ -7673,7 +7787,7 @@ components:
         replicaManagers:
           type: array
           items:
-            description: The values are null if the replica manager does not answer
+            description: The values are null if the replica manager does not respond
             type: object
             additionalProperties: false
             required: [name, answered, records, received, applied, knownByAll, receivedAt, appliedAt]
@@ -7681,10 +7795,11 @@ components:
               name: {type: string}
               answered: {type: boolean}
               records: {type: array, items: {$ref: '#/components/schemas/RecordName'}}
-              received: {type: [boolean, 'null'], description: 'Whether the order is on its disk'}
-              applied: {type: [boolean, 'null'], description: 'Whether its state includes the order'}
-              knownByAll: {type: [boolean, 'null'], description: 'Whether it knows that all replica managers have the order'}
-              receivedAt: {anyOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}], description: 'By its own clock. Null if it was long ago.'}
+              received: {type: [boolean, 'null'], description: Whether the order is on this replica manager's disk}
+              applied: {type: [boolean, 'null'], description: Whether this replica manager's state includes the order}
+              knownByAll: {type: [boolean, 'null'], description: Whether this replica manager knows that all replica managers have the order}
+              receivedAt: {anyOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}],
+                description: 'When the replica manager received the order, by its own clock. Null if that was long ago.'}
               appliedAt: {anyOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
     Trace:
       type: object
@@ -7718,20 +7833,21 @@ components:
         title: {type: string, minLength: 1}
         status: {type: integer}
         code: {$ref: '#/components/schemas/ProblemCode'}
-        detail: {type: string, minLength: 1, description: 'What to do next, for people'}
+        detail: {type: string, minLength: 1, description: A human-readable explanation of what to do next}
         instance: {type: string, maxLength: 200, description: 'The path of the request'}
         retryable: {type: boolean, description: 'Whether the same request can succeed later'}
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid'}
         suggestion: {type: string, description: 'The postcode that was probably meant'}
-        watch: {type: string, description: 'The watch of a stream that was refused'}
+        watch: {type: string, description: The value of the parameter `watch` that was refused}
         orderStatus: {$ref: '#/components/schemas/Status', description: 'The current status of the order'}
         issues: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuoteIssue'}}
         quote: {$ref: '#/components/schemas/Quote', description: 'The quote with the new price'}
         itemId: {$ref: '#/components/schemas/Id'}
-        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'The ways of payment that are possible'}
-        leftPence: {$ref: '#/components/schemas/Pence', description: 'What can still be refunded'}
+        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: The payment methods that are available}
+        leftPence: {$ref: '#/components/schemas/Pence', description: The amount that can still be refunded}
         portionsLeft: {type: integer, minimum: 0}
-        slots: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/Slot'}, description: 'The next times for which orders are taken'}
+        slots: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/Slot'},
+          description: The next time slots for which the restaurant takes orders}
         reason: {description: 'Why a menu file or a photo was refused',
           anyOf: [{$ref: '#/components/schemas/FileRefusal'}, {enum: [EMPTY, OTHER_FORMAT, CUT_OFF, DAMAGED, TOO_MANY_PIXELS, NO_DECODER]}]}
       allOf:

@@ -1,8 +1,8 @@
 # The contract of the public API. Every front end serves it as GET /openapi.json.
 #
-# To add an operation, add a path with an operationId, its parameters, x-roles (explained below), the errors that it can return
-# (components/responses lists their codes), and schemas that allow no undeclared fields. Then bind an endpoint to the operationId
-# with Router: the front end takes method, path and query parameters from this file, and does not start if an operation is unbound.
+# To add an operation, add a path with its parameters, x-roles (explained below), the errors that it can return (components/responses
+# lists their codes), and schemas that allow no undeclared fields. Then register an endpoint for it with Router. EveryOperationTest
+# fails if this file and the router differ in a method, a path or a query parameter.
 #
 # The tests check every request and response against this file, and each operation needs a test in which it succeeds. The tests also
 # send the examples as every kind of caller. Do not use anchors or merge keys, because the file is converted to JSON.

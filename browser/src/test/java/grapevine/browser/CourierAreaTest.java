@@ -146,7 +146,7 @@ class CourierAreaTest {
     String durham = offer(Customer.POSTCODE);
     open(Browser.PHONE);
     choose("PL4 BAA 9", 2_000);
-    browser.awaitText("#area-said", "Enter a full UK postcode. Write it like DH1 3LE.");
+    browser.awaitText("#area-said", "Enter a full UK postcode. A UK postcode looks like DH1 3LE.");
     awaitOffers(durham);
     browser.type("#postcode", "DHI 3LE", Keys.ENTER);
     browser.awaitText("#suggested", "Use DH1 3LE");

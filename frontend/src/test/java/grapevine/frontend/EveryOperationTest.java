@@ -12,6 +12,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.MailKeys;
@@ -21,6 +22,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -92,6 +96,28 @@ class EveryOperationTest {
     assertThat(routes).contains("GET /v1/orders/{}");
     routes.remove("none none");
     assertThat(routes).isEqualTo(declared);
+  }
+
+  /** An endpoint lists its query parameters when it refuses an unknown one. */
+  @Test
+  void every_endpoint_accepts_the_query_parameters_that_the_contract_declares() {
+    Map<String, Set<String>> declared = new TreeMap<>();
+    Map<String, Set<String>> accepted = new TreeMap<>();
+    for (Operation operation : Contract.shipped().operations()) {
+      Set<String> names = operation.parameters("query").keySet();
+      if (names.isEmpty() && !operation.declares(ProblemCode.PARAMETER_INVALID)) {
+        continue;
+      }
+      String path = operation.path().replaceAll("\\{[^}]*\\}", "x") + "?unknown=1";
+      RequestBody body = operation.method().equals("GET") ? null : RequestBody.create(new byte[0]);
+      HttpAnswer refusal =
+          frontEnd.send(frontEnd.request(path).method(operation.method(), body).build());
+      String listed = refusal.text("detail").replaceFirst(".*are: (.*)\\.", "$1");
+      declared.put(operation.toString(), names);
+      accepted.put(
+          operation.toString(), listed.equals("none") ? Set.of() : Set.of(listed.split(", ")));
+    }
+    assertThat(accepted).containsAllEntriesOf(declared);
   }
 
   @Test

@@ -27,7 +27,7 @@ public record Operation(String method, String path, Part item) {
   }
 
   /** The parameters in this place: query, header or path. */
-  Map<String, Part> parameters(String in) {
+  public Map<String, Part> parameters(String in) {
     List<Part> all = new ArrayList<>(item.child("parameters").children());
     all.addAll(part().child("parameters").children());
     Map<String, Part> found = new LinkedHashMap<>();

@@ -1,6 +1,7 @@
 package grapevine.frontend.http;
 
 import grapevine.common.LruMaps;
+import grapevine.common.TokenBucket;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -17,11 +18,7 @@ final class AddressLimits {
 
   private final LongSupplier nanos;
 
-  /**
-   * For each address and kind, the time at which everything so far would be done if it came at the
-   * lasting rate. That is all a token bucket has to know.
-   */
-  private final Map<String, Map<Kind, Long>> doneNanos = LruMaps.map(ADDRESSES_MAX);
+  private final Map<String, Map<Kind, TokenBucket>> byAddress = LruMaps.map(ADDRESSES_MAX);
 
   /** What a request costs. Each kind from READ on also counts as those between READ and it. */
   enum Kind {
@@ -36,11 +33,11 @@ final class AddressLimits {
     /** A new entry of something that anybody could fill up: accounts, names, notices. */
     ENTRY(60, TimeUnit.MINUTES.toNanos(1) / 4);
 
-    final int atOnceMax;
+    final int burst;
     final long intervalNanos;
 
-    Kind(int atOnceMax, long intervalNanos) {
-      this.atOnceMax = atOnceMax;
+    Kind(int burst, long intervalNanos) {
+      this.burst = burst;
       this.intervalNanos = intervalNanos;
     }
   }
@@ -52,20 +49,19 @@ final class AddressLimits {
   /** Counts a request and returns 0; or returns how many nanoseconds it comes too early. */
   long take(String network, Kind kind) {
     long now = nanos.getAsLong();
-    Map<Kind, Long> done = doneNanos.computeIfAbsent(network, first -> new EnumMap<>(Kind.class));
-    synchronized (done) {
+    Map<Kind, TokenBucket> buckets =
+        byAddress.computeIfAbsent(network, first -> new EnumMap<>(Kind.class));
+    synchronized (buckets) {
       Set<Kind> counted = kind == Kind.PHOTO ? EnumSet.of(kind) : EnumSet.range(Kind.READ, kind);
       long early = 0;
       for (Kind each : counted) {
-        long ahead = done.getOrDefault(each, now) - now;
-        early = Math.max(early, ahead - (each.atOnceMax - 1) * each.intervalNanos);
+        TokenBucket bucket =
+            buckets.computeIfAbsent(
+                each, first -> new TokenBucket(first.burst, first.intervalNanos, now));
+        early = Math.max(early, bucket.timeUntilToken(now));
       }
       if (early == 0) {
-        counted.forEach(
-            each -> {
-              long ahead = Math.max(0, done.getOrDefault(each, now) - now);
-              done.put(each, now + ahead + each.intervalNanos);
-            });
+        counted.forEach(each -> buckets.get(each).take(now));
       }
       return early;
     }

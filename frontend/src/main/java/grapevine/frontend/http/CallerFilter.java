@@ -111,12 +111,10 @@ final class CallerFilter extends Handler.Wrapper {
   }
 
   private static Reply tooMany(Request request, long earlyNanos) {
-    // Rounded up, so that a client that obeys is not too early again.
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(earlyNanos - 1) + 1;
     return Problem.of(
             ProblemCode.TOO_MANY_REQUESTS,
             "Your IP address has sent too many requests. Nothing was changed. Try again after the number of seconds in the Retry-After header.")
-        .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(seconds)))
+        .withRetryAfterNanos(earlyNanos)
         .toReply(request.getHttpURI().getPath());
   }
 

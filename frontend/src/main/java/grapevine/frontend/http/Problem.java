@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
@@ -49,6 +50,15 @@ public record Problem(
     List<HttpField> more = new ArrayList<>(headers);
     more.add(header);
     return new Problem(code, detail, members, more);
+  }
+
+  public Problem withRetryAfterSeconds(long seconds) {
+    return withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(seconds)));
+  }
+
+  /** Rounds up to whole seconds, so that a client that waits this long is not too early again. */
+  public Problem withRetryAfterNanos(long nanos) {
+    return withRetryAfterSeconds(TimeUnit.NANOSECONDS.toSeconds(nanos - 1) + 1);
   }
 
   public RequestRefused refused() {

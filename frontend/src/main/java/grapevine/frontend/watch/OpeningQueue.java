@@ -10,8 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpHeader;
 
 /**
  * The line in which streams wait to be opened. When a front end dies, thousands of its clients come
@@ -52,9 +50,7 @@ public final class OpeningQueue {
 
   static RequestRefused refusal(String detail) {
     int seconds = 1 + ThreadLocalRandom.current().nextInt(RETRY_SECONDS_MAX);
-    return Problem.of(ProblemCode.OVERLOADED, detail)
-        .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Integer.toString(seconds)))
-        .refused();
+    return Problem.of(ProblemCode.OVERLOADED, detail).withRetryAfterSeconds(seconds).refused();
   }
 
   private static RequestRefused tooMany() {

@@ -156,7 +156,7 @@ class CallerFilterTest {
   @Test
   void an_address_that_fills_the_notice_board_has_to_wait() throws Exception {
     start(false);
-    for (int i = 0; i < AddressLimits.Kind.ENTRY.atOnceMax; i++) {
+    for (int i = 0; i < AddressLimits.Kind.ENTRY.burst; i++) {
       assertThat(post(STRANGER, "/v1/notices")).startsWith("HTTP/1.1 200");
     }
     assertThat(post(STRANGER, "/v1/notices"))
@@ -174,7 +174,7 @@ class CallerFilterTest {
   void quotes_and_stripes_events_count_as_reads_and_near_addresses_have_no_limits()
       throws Exception {
     start(false);
-    for (int i = 0; i <= AddressLimits.Kind.WRITE.atOnceMax; i++) {
+    for (int i = 0; i <= AddressLimits.Kind.WRITE.burst; i++) {
       assertThat(post(STRANGER, "/v1/quotes")).startsWith("HTTP/1.1 200");
       assertThat(post(STRANGER, "/v1/stripe/events")).startsWith("HTTP/1.1 200");
       assertThat(post("192.168.1.2", "/v1/orders")).startsWith("HTTP/1.1 200");

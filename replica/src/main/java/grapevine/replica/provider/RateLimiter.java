@@ -1,5 +1,6 @@
 package grapevine.replica.provider;
 
+import grapevine.common.TokenBucket;
 import grapevine.replica.provider.ProviderLimits.RateLimit;
 
 /**
@@ -10,15 +11,14 @@ final class RateLimiter {
   private static final long DAY_MILLIS = 24 * 60 * 60 * 1_000;
 
   private final RateLimit pace;
-
-  /** When a full burst is possible again. */
-  private long restedAtMillis;
+  private final TokenBucket bucket;
 
   private long day;
   private int callsToday;
 
   RateLimiter(RateLimit pace) {
     this.pace = pace;
+    this.bucket = new TokenBucket(pace.burst(), pace.intervalMillis(), 0);
   }
 
   /** Returns how long it is until the next turn, but does not take that turn. */
@@ -27,13 +27,14 @@ final class RateLimiter {
     if (callsToday >= pace.perDay()) {
       return (day + 1) * DAY_MILLIS - nowMillis;
     }
-    long toRest = rested(nowMillis) - nowMillis;
-    return Math.max(0, toRest - (long) (pace.burst() - 1) * pace.intervalMillis());
+    allowForClockChange(nowMillis);
+    return bucket.timeUntilToken(nowMillis);
   }
 
   void take(long nowMillis) {
     startDay(nowMillis);
-    restedAtMillis = rested(nowMillis) + pace.intervalMillis();
+    allowForClockChange(nowMillis);
+    bucket.take(nowMillis);
     callsToday++;
   }
 
@@ -42,11 +43,10 @@ final class RateLimiter {
     return callsToday;
   }
 
-  private long rested(long nowMillis) {
+  private void allowForClockChange(long nowMillis) {
     // If the clock was set back, requests must not be blocked until it has caught up.
-    long latest = nowMillis + (long) pace.burst() * pace.intervalMillis() + pace.waitMaxMillis();
-    restedAtMillis = Math.min(latest, Math.max(nowMillis, restedAtMillis));
-    return restedAtMillis;
+    long refillMillisMax = (long) pace.burst() * pace.intervalMillis() + pace.waitMaxMillis();
+    bucket.refillWithin(refillMillisMax, nowMillis);
   }
 
   private void startDay(long nowMillis) {

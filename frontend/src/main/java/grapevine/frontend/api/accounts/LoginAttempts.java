@@ -10,8 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpHeader;
 
 /**
  * Limits failed logins, so that nobody can guess passwords. Each front end counts its own. A login
@@ -89,9 +87,7 @@ final class LoginAttempts {
     }
     long waitMillis = window.sinceMillis + WINDOW_MILLIS - now;
     long waitSeconds = TimeUnit.MILLISECONDS.toSeconds(waitMillis) + 1;
-    throw Problem.of(ProblemCode.TOO_MANY_ATTEMPTS)
-        .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(waitSeconds)))
-        .refused();
+    throw Problem.of(ProblemCode.TOO_MANY_ATTEMPTS).withRetryAfterSeconds(waitSeconds).refused();
   }
 
   private void add(String key, long now) {

@@ -1,14 +1,13 @@
 package grapevine.frontend.api.photos;
 
 import grapevine.common.LruMaps;
+import grapevine.common.TokenBucket;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpHeader;
 
 /**
  * Bounds the files that a front end holds in memory, and how fast one restaurant can fill the
@@ -20,8 +19,8 @@ final class UploadLimits {
   /** With more than one file, a restaurant gets only this much, so that others find room. */
   private static final long SHARE_BYTES_MAX = HELD_BYTES_MAX / 2;
 
-  /** So many photos at once, and then one in each interval. */
-  static final int AT_ONCE_MAX = 500;
+  /** A restaurant can upload this many photos in a row, and then one per interval. */
+  static final int BURST = 500;
 
   static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(3);
 
@@ -29,9 +28,7 @@ final class UploadLimits {
 
   private final LongSupplier nanos;
 
-  /** When a restaurant's uploads so far would be done, had they come one in each interval. */
-  private final Map<String, Long> doneNanos = LruMaps.map(RESTAURANTS_MAX);
-
+  private final Map<String, TokenBucket> buckets = LruMaps.map(RESTAURANTS_MAX);
   private final Map<String, Long> heldBytes = new HashMap<>();
   private long allHeldBytes;
 
@@ -44,20 +41,19 @@ final class UploadLimits {
    */
   synchronized void enter(String restaurantId, long bytes) {
     long now = nanos.getAsLong();
-    long aheadNanos = Math.max(0, doneNanos.getOrDefault(restaurantId, now) - now);
-    long earlyNanos = aheadNanos - (AT_ONCE_MAX - 1) * INTERVAL_NANOS;
+    TokenBucket bucket =
+        buckets.getOrDefault(restaurantId, new TokenBucket(BURST, INTERVAL_NANOS, now));
+    long earlyNanos = bucket.timeUntilToken(now);
     if (earlyNanos > 0) {
-      long seconds = TimeUnit.NANOSECONDS.toSeconds(earlyNanos - 1) + 1;
-      throw Problem.of(ProblemCode.TOO_MANY_PHOTOS)
-          .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(seconds)))
-          .refused();
+      throw Problem.of(ProblemCode.TOO_MANY_PHOTOS).withRetryAfterNanos(earlyNanos).refused();
     }
     long held = heldBytes.getOrDefault(restaurantId, 0L);
     if (allHeldBytes + bytes > HELD_BYTES_MAX || (held > 0 && held + bytes > SHARE_BYTES_MAX)) {
       throw ProblemCode.OVERLOADED.refused(
           "The server is busy processing other photos. Nothing was changed. Try again soon.");
     }
-    doneNanos.put(restaurantId, now + aheadNanos + INTERVAL_NANOS);
+    bucket.take(now);
+    buckets.put(restaurantId, bucket);
     hold(restaurantId, bytes);
   }
 

@@ -20,7 +20,7 @@ class UploadLimitsTest {
 
   @Test
   void a_restaurant_sends_a_whole_menu_at_once_and_then_one_photo_in_each_interval() {
-    for (int i = 0; i < UploadLimits.AT_ONCE_MAX; i++) {
+    for (int i = 0; i < UploadLimits.BURST; i++) {
       limits.enter("vine", 1);
     }
     assertThatThrownBy(() -> limits.enter("vine", 1)).hasMessage("TOO_MANY_PHOTOS");

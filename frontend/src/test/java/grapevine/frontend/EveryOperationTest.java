@@ -112,7 +112,7 @@ class EveryOperationTest {
       RequestBody body = operation.method().equals("GET") ? null : RequestBody.create(new byte[0]);
       HttpAnswer refusal =
           frontEnd.send(frontEnd.request(path).method(operation.method(), body).build());
-      String listed = refusal.text("detail").replaceFirst(".*are: (.*)\\.", "$1");
+      String listed = refusal.text("detail").replaceFirst(".*are: ([^.]*).*", "$1");
       declared.put(operation.toString(), names);
       accepted.put(
           operation.toString(), listed.equals("none") ? Set.of() : Set.of(listed.split(", ")));

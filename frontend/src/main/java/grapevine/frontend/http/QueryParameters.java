@@ -34,7 +34,8 @@ public final class QueryParameters {
     for (String name : values.keySet()) {
       if (!known.contains(name)) {
         String list = known.isEmpty() ? "none" : String.join(", ", known);
-        throw refusal("Unknown query parameter. The parameters of this path are: " + list + ".");
+        // Released command-line clients recognise this error by its first words.
+        throw refusal("The parameters of this path are: " + list + ". Remove all others.");
       }
     }
   }

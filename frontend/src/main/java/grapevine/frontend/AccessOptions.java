@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options for https, proxies and Stripe, and for a cluster that everybody may break. */
+/** The command-line options for HTTPS, trusted proxies, Stripe's webhook secret and playground mode, in which anyone may inject faults. */
 final class AccessOptions {
   @Option(
       names = "--tls-certificate",

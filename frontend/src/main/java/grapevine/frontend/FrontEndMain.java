@@ -30,10 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/**
- * The command line of a front end. It exits with 2 and one line of text if the arguments are wrong,
- * and with 1 if it cannot listen or has to stop.
- */
+/** The command-line entry point of a front end. It exits with status 2 and a one-line message if the arguments are wrong, and with status 1 if it cannot listen on its port or has to stop. */
 @Command(
     name = "frontend",
     description =

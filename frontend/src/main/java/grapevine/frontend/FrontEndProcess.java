@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** One front end with all its parts. It takes the port first and stops the loop last. */
+/** Starts and stops all components of one front end. It binds the port first and stops the event loop last. */
 public final class FrontEndProcess {
   private final ProcessMetrics process = new ProcessMetrics();
   private final FrontEndMetrics metrics;

@@ -15,17 +15,14 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Finds out who sent a request: a guest, who has a signed id, or an account, which has a session.
- * The client keeps both and sends them with each request; a guest who has logged in sends both.
- */
+/** Identifies the sender of a request: a guest by a signed id, or an account by its session. The client stores these credentials and sends them with each request; a guest who has logged in sends both. */
 public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
   static final String GUEST = "Grapevine-Guest";
   public static final Duration COOKIE_LIFE = Duration.ofDays(365);
 
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +(\\S+)");
 
-  /** Where the guest id comes from. This decides whether the reply hands it out. */
+  /** Where the guest id came from, which decides whether the response sends it to the client. */
   enum Origin {
     /** The client sent it. */
     SHOWN,

@@ -9,10 +9,7 @@ import grapevine.protocol.Payload;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Remembers the bodies that were made from answers of the cluster. Making one takes long, and the
- * same answer always gives the same body. Thread-safe.
- */
+/** Caches the response bodies that were rendered from the cluster's answers. Rendering is slow, and the same answer always produces the same body. Thread-safe. */
 public final class BodyCache<A extends Answer> {
   static final int BODIES_MAX = 4_096;
 
@@ -30,7 +27,7 @@ public final class BodyCache<A extends Answer> {
     this.shown = shown;
   }
 
-  /** With a hash of its own, because that of a payload takes longer. */
+  /** A cache key with its own hash code, because hashing a whole payload is slower. */
   private record Key(Payload answer, int durability, long fingerprint) {
     @Override
     public int hashCode() {

@@ -17,11 +17,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Runs the work of endpoints that need the cluster. Before it, the sender is identified and the
- * session and the causal token are checked. After it, the reply gets the guest identity and the new
- * token, whether the request succeeded or was refused.
- */
+/** Wraps the endpoints that call the cluster. Before the endpoint runs, this class identifies the sender and checks the session and the causal token. Afterwards it adds the guest id and the new token to the response, whether the request succeeded or was refused. */
 public final class CallHandler {
   private final FrontEndLoop loop;
   private final Authenticator authenticator;
@@ -68,7 +64,7 @@ public final class CallHandler {
     return forcedSeen.get();
   }
 
-  /** What an endpoint does once the sender is known. */
+  /** The endpoint's own logic, which runs after the sender has been identified. */
   public interface Work {
     CompletableFuture<Reply> on(ClusterCall call);
   }

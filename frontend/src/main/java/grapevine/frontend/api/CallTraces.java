@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the traces of a request's calls and sums them up for X-Grapevine-Trace. */
+/** Collects the traces of the cluster calls of one request and summarises them in the X-Grapevine-Trace header. */
 final class CallTraces {
   static final String HEADER = "X-Grapevine-Trace";
 

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Checks a URL that a user wants the cluster to call. This tells people early. The sender checks
- * again at each call, and resolves the name.
- */
+/** Validates a URL that a user wants the cluster to call, such as a webhook's, so that the user learns of a mistake early. The code that sends to the URL checks it again on each call, and also resolves the host name. */
 public final class CallableUrl {
   private CallableUrl() {}
 

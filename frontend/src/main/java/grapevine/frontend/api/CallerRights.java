@@ -8,10 +8,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Checks that the caller has an account or a role. The answer is 401 if nobody is logged in, and
- * 403 if the account may not do this.
- */
+/** Checks that the caller has an account or a required role. The response is 401 if the caller is not logged in, and 403 if the account lacks the permission. */
 public final class CallerRights {
   private CallerRights() {}
 

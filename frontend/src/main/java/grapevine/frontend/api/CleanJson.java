@@ -10,10 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Set;
 
-/**
- * Copies a JSON body with {@link TextCleaner clean} strings, because JSON escapes can produce control
- * characters and halves of surrogate pairs. So every text of every request is clean.
- */
+/** Copies a JSON request body and {@link TextCleaner cleans} every string in it, because JSON escapes can produce control characters and unpaired surrogates. Endpoints therefore never see such characters. */
 final class CleanJson {
   /** The fields that people write in several lines. All others have one line. */
   private static final Set<String> OF_LINES =

@@ -36,11 +36,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * The queries and updates that the cluster executes for one API request, and who sent it. Each step
- * uses the causal token of the step before, so it sees that step's result. Only one step runs at a
- * time, so there are no locks.
- */
+/** The context of one API request: it identifies the sender, and sends the request's queries and updates to the cluster. Each call uses the causal token returned by the previous call, so it sees that call's result. Only one call runs at a time, so there are no locks. */
 public final class ClusterCall {
   /** A new cluster takes about six seconds. */
   private static final int RISE_SECONDS_MAX = 8;
@@ -77,7 +73,7 @@ public final class ClusterCall {
     this.loop = loop;
   }
 
-  /** An answer, and the number of disks that hold everything it shows. */
+  /** The answer to a query, and the number of disks that store all the data in it. */
   public record Seen<A extends Answer>(A answer, int durability) {
     /** The answer as it is now, even if a provider could improve it. */
     public Answer plain() {

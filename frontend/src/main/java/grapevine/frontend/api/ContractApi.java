@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code GET /openapi.json}: the API's contract, docs/openapi.yaml as JSON. */
+/** {@code GET /openapi.json}: serves the API's contract, docs/openapi.yaml, as JSON. */
 public final class ContractApi {
   static final String PATH = "/openapi.json";
 

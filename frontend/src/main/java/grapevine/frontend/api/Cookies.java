@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
-/** Cookies that scripts cannot read and that other sites' forms do not send. */
+/** Builds cookies that scripts cannot read and that browsers do not send with other sites' forms. */
 final class Cookies {
   private Cookies() {}
 

@@ -7,7 +7,7 @@ import grapevine.ordering.Operation;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes a forced update for a request, and turns its refusal into a problem. */
+/** Submits a forced update (one that all replica managers apply in the same order) for a request. If the cluster rejects the update, this class turns the rejection into an error response. */
 public final class ForcedCall {
   /** The refusals that need no detail. Strangers must not learn which courier has a claim. */
   private static final Map<Class<? extends ForcedResult>, ProblemCode> CODES =

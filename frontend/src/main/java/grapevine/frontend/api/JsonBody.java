@@ -9,10 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * Reads request bodies. A body must be declared as JSON, be valid UTF-8, perhaps with a byte order
- * mark, and have no fields that the type lacks. Its strings are cleaned.
- */
+/** Parses JSON request bodies. A body must have a JSON content type, be valid UTF-8 (a byte order mark is allowed), and contain no unknown fields. Control characters are removed from its strings. */
 public final class JsonBody {
   private static final String USUAL_MEDIA_TYPE = "application/json";
   private static final Pattern MEDIA_TYPE =
@@ -20,7 +17,7 @@ public final class JsonBody {
 
   private JsonBody() {}
 
-  /** The body of a request that needs none. */
+  /** An empty JSON object, for requests that take no fields. */
   public record NoFields() {}
 
   public static <T> T read(ApiRequest request, Class<T> type) {

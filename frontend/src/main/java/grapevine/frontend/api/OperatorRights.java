@@ -8,11 +8,7 @@ import grapevine.ordering.accounts.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Checks that the caller is an operator: an account of that role, or a holder of the cluster's
- * credential, which creates the first operator. The credential has its own header, because {@code
- * Authorization} carries the session.
- */
+/** Checks that the caller is an operator: either an account with the operator role, or a client that sends the cluster's credential, which is needed to create the first operator. The credential has its own header, because {@code Authorization} carries the session. */
 public record OperatorRights(ClusterKey key) {
   static final String HEADER = "Grapevine-Credential";
 

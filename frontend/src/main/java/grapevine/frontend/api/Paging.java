@@ -3,7 +3,7 @@ package grapevine.frontend.api;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.Query;
 
-/** The parameters that every list has. Cursors are opaque here; the replica managers check them. */
+/** Reads the pagination parameters, {@code limit} and {@code cursor}. The front end treats cursors as opaque; the replica managers validate them. */
 public final class Paging {
   private Paging() {}
 

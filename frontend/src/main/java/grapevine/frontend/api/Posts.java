@@ -10,7 +10,7 @@ import grapevine.ordering.accounts.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Common parts of the endpoints for messages, notices, reviews and other simple updates. */
+/** Code shared by the endpoints for messages, notices, reviews and other simple updates. */
 public final class Posts {
   private Posts() {}
 

@@ -6,11 +6,7 @@ import grapevine.ordering.Query;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/**
- * Looks again before somebody is told that an order does not exist, or is not that far yet. People
- * talk to each other, so a courier can know that an order is ready before the replica manager that
- * answers here does. The causal token cannot tell, because the news did not travel through it.
- */
+/** Retries a read before reporting that an order does not exist or has not reached the required status. People talk to each other, so a courier can know that an order is ready before the queried replica manager does. The causal token does not cover this case, because the courier learned the news outside the API. */
 public final class ReadRetry {
   /** Gossip is quicker, except on an overloaded machine. */
   private static final long[] PAUSES_MILLIS = {100, 300, 600};

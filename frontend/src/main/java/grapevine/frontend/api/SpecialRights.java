@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Puts what callers do with special rights into the record. {@link ClusterCall#force} sends every
- * forced update through here, so no endpoint can forget it.
- */
+/** Records privileged actions in the audit log. {@link ClusterCall#force} passes every forced update through this class, so no endpoint can forget to audit one. */
 public final class SpecialRights {
   private SpecialRights() {}
 

@@ -5,7 +5,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Timestamps with names as keys. Two members of the same name are told apart by incarnation. */
+/** Converts a vector timestamp to a map keyed by the names of the replica managers. Two members with the same name are distinguished by their incarnation. */
 public final class TimestampNames {
   private static final String FORCED = "F";
 

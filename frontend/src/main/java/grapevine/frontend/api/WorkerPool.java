@@ -12,10 +12,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/**
- * Threads for work that keeps a processor busy, so that it never delays orders. Work is done in the
- * order in which it came; what comes beyond the queue is refused at once. Thread-safe.
- */
+/** A thread pool for CPU-heavy work, so that this work never delays orders. Tasks run in arrival order; when the queue is full, new tasks are rejected immediately. Thread-safe. */
 public final class WorkerPool {
   /** Pages and the terminal client have given up long before, and the connection is closed. */
   static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Takes the body out of an answer that has nothing else, without reading its JSON. */
+/** Extracts the only field of a cluster answer as raw bytes, to avoid parsing the answer's JSON. */
 public final class WrappedBody {
   private final byte[] head;
 

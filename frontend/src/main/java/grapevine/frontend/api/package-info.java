@@ -1,2 +1,2 @@
-/** The endpoints of API v1, with identification, causal tokens and the validation of requests. */
+/** The endpoints of API v1, including authentication, causal tokens and request validation. */
 package grapevine.frontend.api;

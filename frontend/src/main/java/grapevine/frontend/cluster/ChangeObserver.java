@@ -2,7 +2,7 @@ package grapevine.frontend.cluster;
 
 import grapevine.common.link.LinkMessage;
 
-/** Receives replica managers' messages about changes, on the loop's thread. Must not block. */
+/** Receives the change notifications that replica managers send. It is called on the event loop's thread and must not block. */
 public interface ChangeObserver {
   ChangeObserver NONE =
       new ChangeObserver() {

@@ -14,18 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Decides which thread handles the inputs of a loop. One thread at a time takes a turn. A thread
- * that brings an input takes the next turn itself, because waking another one costs more than most
- * inputs. While turns have many inputs, the loop's own thread takes them all, at the pace of {@link
- * LoopPacer}. It also takes a turn when one is due without an input.
- */
+/** Decides which thread runs the next iteration (turn) of an event loop; only one thread runs it at a time. A thread that submits an input normally runs the turn itself, because waking a different thread costs more than processing most inputs. Under load, the loop's own thread runs all turns, at the rate set by {@link TurnPace}. That thread also runs a turn that is due without any input. */
 final class CombiningLoop implements AutoCloseable {
   private static final int INPUTS_MAX = 16_384;
   private static final int BATCH_MAX = 1024;
   private static final long FULL_WAIT_MILLIS = 100;
 
-  /** What happens in a turn. One thread at a time calls it, and sees what the others have done. */
+  /** The work done in one iteration of the loop. Only one thread calls it at a time, and that thread sees the writes of earlier iterations. */
   interface Loop {
     /**
      * Handles the inputs and whatever else is due. Returns when the next turn is due without an

@@ -9,10 +9,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The replica managers that a front end calls. Members join and leave while it runs (R17). Used
- * only by the loop's thread.
- */
+/** Tracks the replica managers that a front end calls, as members join and leave the cluster (R17). Used only by the event loop's thread. */
 final class FollowedMembers {
   private static final Logger LOG = LoggerFactory.getLogger(FollowedMembers.class);
 

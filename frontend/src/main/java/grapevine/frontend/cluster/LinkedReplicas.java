@@ -22,10 +22,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * Network links to the replica managers given at the start and to those that joined the cluster
- * since. Every link reconnects until it is closed.
- */
+/** Maintains network connections to the replica managers named at startup and to those that joined the cluster later. Each connection reconnects automatically until it is closed. */
 public final class LinkedReplicas implements ReplicaCluster {
   private final TreeMap<String, HostPort> named;
   private final ClusterTls tls;

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The releases of all processes, as replica managers report them. Used only by the loop's thread.
- */
+/** Tracks which software release each process runs, as reported by the replica managers. Used only by the event loop's thread. */
 final class ReleaseDirectory {
   private final TreeMap<String, LinkMessage.Releases> reports = new TreeMap<>();
 

@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * The links to all replica managers: network links, or a test's links in memory. Every message may
- * be lost.
- */
+/** The front end's connections to all replica managers: over the network in production, in memory in tests. Any message may be lost. */
 public interface ReplicaCluster extends AutoCloseable {
   /** Receives the events of all links. Events of one replica manager come one at a time. */
   interface Listener {

@@ -20,10 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/**
- * Stores and reads photos over HTTP, beside the links, so that no order waits behind a photo. A new
- * photo goes to all members that are heard. A read asks one member after another.
- */
+/** Stores and reads photos over HTTP, separately from the protocol's connections, so that an order never waits behind a photo. A new photo is sent to all reachable replica managers. A read tries them one after the other. */
 record ReplicaPhotos(
     ReplicaCluster cluster, ReplicaPort port, Supplier<CompletableFuture<ClusterView>> view)
     implements PhotoStore {

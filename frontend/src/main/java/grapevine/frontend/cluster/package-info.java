@@ -1,5 +1,2 @@
-/**
- * The front end's part in the cluster: the loop that runs the protocol's core, and the links to the
- * replica managers.
- */
+/** Connects the front end to the cluster: the event loop that runs the gossip protocol, and the connections to the replica managers. */
 package grapevine.frontend.cluster;

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How clients reach the front end, and what everybody may do there.
+ * The settings that control how clients connect to the front end and what anonymous clients may do.
  *
- * @param certificate for https; if empty, the port speaks only plain HTTP
- * @param proxies whose word about clients' addresses counts
- * @param isPlayground whether everybody may inject faults into replica managers that allow it
- * @param stripeEvents tells which requests come from Stripe
+ * @param certificate for HTTPS; if empty, the port serves only plain HTTP
+ * @param proxies the proxies that are trusted to report a client's IP address
+ * @param isPlayground whether anyone may inject faults into replica managers that allow it
+ * @param stripeEvents verifies that a request comes from Stripe
  */
 public record Access(
     Optional<ServedCertificate> certificate,

@@ -9,10 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * Limits how much one address can ask for, far above what an office, a school or a mobile network
- * needs. Each front end counts its own requests. Thread-safe.
- */
+/** Rate limits per IP address, set far above what an office, a school or a mobile network needs. Each front end counts separately. Thread-safe. */
 final class AddressLimits {
   static final int ADDRESSES_MAX = 20_000;
 
@@ -20,7 +17,7 @@ final class AddressLimits {
 
   private final Map<String, Map<Kind, TokenBucket>> byAddress = LruMaps.map(ADDRESSES_MAX);
 
-  /** What a request costs. Each kind from READ on also counts as those between READ and it. */
+  /** The rate limit that applies to a request. A WRITE also counts as a READ, and an ENTRY as both. */
   enum Kind {
     /**
      * A menu asks for dozens. They are counted apart, so that they cannot keep anybody from

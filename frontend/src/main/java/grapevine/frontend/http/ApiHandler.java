@@ -11,10 +11,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.URIUtil;
 
-/**
- * Connects the API to Jetty: finds the route, reads the body, admits the request and sends the
- * answer. Every exception from an endpoint becomes a problem document here.
- */
+/** Connects the API to Jetty: finds the route, reads the body, applies admission control and sends the response. It converts every exception from an endpoint into a JSON error response. */
 final class ApiHandler extends Handler.Abstract.NonBlocking {
   private final Router router;
   private final Admission admission;

@@ -15,10 +15,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 
-/**
- * A request as endpoints see it: complete, with a body of limited size and the path's variables
- * extracted. Safe to use on any thread.
- */
+/** An HTTP request as endpoints see it: fully read, with a body of limited size and the path variables extracted. Safe to use on any thread. */
 public final class ApiRequest {
   private final List<String> captures;
   private final HttpFields headers;

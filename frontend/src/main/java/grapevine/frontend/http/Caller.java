@@ -7,10 +7,10 @@ import java.util.List;
 import org.eclipse.jetty.server.Request;
 
 /**
- * The client that a request comes from, behind all trusted proxies.
+ * The client that originally sent a request, even if the request passed through trusted proxies.
  *
- * @param isLimited whether the client's address has limits
- * @param isHttps whether the client uses https, perhaps only to the proxy
+ * @param isLimited whether rate limits apply to the client's IP address
+ * @param isHttps whether the client uses HTTPS, perhaps only as far as the proxy
  * @param mayUseHttp whether plain HTTP is allowed although the front end has a certificate
  * @param isProxied whether the request came through a trusted proxy
  */

@@ -19,11 +19,7 @@ import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds out which client a request comes from. Each proxy adds the address that it was called from
- * at the right end of a header. So this reads from the right, and only what trusted proxies have
- * added: clients can invent the rest.
- */
+/** Determines the IP address of the client that sent a request. Each proxy appends its caller's address to a forwarding header. This class reads that header from the right and accepts only the entries added by trusted proxies, because a client can forge the rest. */
 final class Callers {
   private static final Logger LOG = LoggerFactory.getLogger(Callers.class);
   private static final Pattern FOR =

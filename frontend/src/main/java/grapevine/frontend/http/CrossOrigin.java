@@ -4,10 +4,7 @@ import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
-/**
- * Allows pages of the cluster's other front ends to read answers, so that a page whose own front
- * end has failed can continue here (ADR 19). Other origins may not, and cookies are never allowed.
- */
+/** Adds CORS headers for pages served by the cluster's other front ends, so that a page can fail over to this front end when its own has failed (ADR 19). All other origins are refused, and cookies are never allowed. */
 record CrossOrigin(Predicate<String> isFrontEnd) {
   private static final String METHODS = "GET, HEAD, POST, PUT, DELETE";
   private static final String ASKED_HEADERS =

@@ -11,10 +11,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
-/**
- * A response of server-sent events. Only one write runs at a time, and nothing is queued here: the
- * owner is called back when it may write again. Thread-safe.
- */
+/** An HTTP response that streams server-sent events. Only one write runs at a time, and nothing is queued: the stream's owner gets a callback when it may write again. Thread-safe. */
 public final class EventStream implements EventSink {
   private static final byte[] KEEP_ALIVE = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
 
@@ -27,7 +24,7 @@ public final class EventStream implements EventSink {
   private boolean isWriting;
   private boolean isClosed;
 
-  /** Called on any thread; must not block. */
+  /** Receives the callbacks of an event stream. It is called on any thread and must not block. */
   public interface Owner {
     /** The last write has finished. */
     void written();

@@ -8,10 +8,7 @@ import org.eclipse.jetty.http.HttpStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Turns an exception into the problem document that the client gets. Only unexpected exceptions are
- * logged; they become a 500.
- */
+/** Converts an exception into the JSON error response for the client. Only unexpected exceptions are logged; they become a 500. */
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 

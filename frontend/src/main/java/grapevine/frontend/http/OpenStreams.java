@@ -6,10 +6,7 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.ServerConnector;
 
-/**
- * The connections that have event streams open, with their number: over HTTP/2, a connection can
- * have several. Thread-safe.
- */
+/** Counts the open event streams of each connection; an HTTP/2 connection can have several. Thread-safe. */
 final class OpenStreams {
   private final Map<EndPoint, Integer> open = new ConcurrentHashMap<>();
 

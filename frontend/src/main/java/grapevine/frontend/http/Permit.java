@@ -1,6 +1,6 @@
 package grapevine.frontend.http;
 
-/** One request's place among those that {@link Admission} lets run at once. Thread-safe. */
+/** Represents one admitted request in the concurrency limit that {@link Admission} enforces. Thread-safe. */
 final class Permit {
   private final Admission admission;
   private long sinceNanos;

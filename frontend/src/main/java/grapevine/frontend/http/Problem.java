@@ -13,10 +13,9 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
 /**
- * A problem document (RFC 9457), the form in which clients get every refusal. The detail never
- * repeats what the client sent, which may be private, and never reveals internals.
+ * An error response in the format of RFC 9457 (problem details), which the API uses for all errors. The detail never repeats what the client sent, which may be private, and never reveals internals.
  *
- * @param members further members of the document, in order
+ * @param members additional JSON fields, in order
  */
 public record Problem(
     ProblemCode code, String detail, Map<String, Object> members, List<HttpField> headers) {

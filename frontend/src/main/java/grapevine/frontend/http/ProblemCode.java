@@ -1,9 +1,6 @@
 package grapevine.frontend.http;
 
-/**
- * Every code that API v1 answers with, its status, and what the client can do about it. Clients
- * switch on the names, so codes are added but never renamed or removed.
- */
+/** All error codes of API v1, each with its HTTP status and advice for the client. Clients depend on the names, so codes may be added but never renamed or removed. */
 public enum ProblemCode {
   BAD_REQUEST(400, "Not a valid HTTP request", "Check the request line and the headers."),
   MALFORMED_JSON(400, "The body is not JSON", "Send one well-formed JSON object in UTF-8."),

@@ -5,7 +5,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
-/** Sends Jetty's own errors as problem documents, like all other refusals. */
+/** Sends Jetty's own errors in the same JSON format as the API's errors. */
 final class ProblemErrorHandler extends ErrorHandler {
   private final RequestMetrics requests;
 

@@ -12,7 +12,7 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SslConnectionFactory;
 
-/** What the port speaks, with limits on the size of headers. */
+/** Configures the HTTP versions and TLS on the public port, and the limits on header size. */
 final class Protocols {
   private static final int HEADER_BYTES_MAX = 32 * 1024;
 

@@ -13,10 +13,7 @@ import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/**
- * A complete response, built before any of it is sent, so that it cannot fail half-way through the
- * body; or the head of an event stream. Immutable.
- */
+/** An immutable HTTP response, or the headers of an event stream. A response is built completely before any of it is sent, so it cannot fail half-way through the body. */
 public final class Reply {
   // Answers contain identities, addresses and tokens, so nothing may cache them.
   private static final HttpField NO_STORE =

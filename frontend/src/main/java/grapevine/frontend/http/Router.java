@@ -8,10 +8,7 @@ import java.util.TreeSet;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
-/**
- * Finds the endpoint for a method and a path. In a pattern, a name in braces matches one whole
- * segment, as in /v1/orders/{id}. Only GET requests and files may have query parameters.
- */
+/** Finds the endpoint for a method and a path. In a pattern, a name in braces matches one whole segment, as in /v1/orders/{id}. Only GET requests and file uploads may have query parameters. */
 public final class Router {
   private static final String GET = "GET";
   private static final String HEAD = "HEAD";

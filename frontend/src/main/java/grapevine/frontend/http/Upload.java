@@ -5,7 +5,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Callback;
 
-/** A large body that is read only if its endpoint asks for it. Thread-safe. */
+/** A large request body that is read only if the endpoint asks for it. Thread-safe. */
 final class Upload {
   private static final int DISCARD_BYTES_MAX = 64 << 20;
 

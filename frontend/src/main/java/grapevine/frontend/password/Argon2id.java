@@ -17,7 +17,7 @@ public interface Argon2id {
               .hash(password, salt)
               .getBytes();
 
-  /** What one hash costs, and its length. */
+  /** The cost parameters and the output length of an Argon2id hash. */
   record Cost(int memoryKib, int iterations, int parallelism, int hashBytes) {
     /** As OWASP recommends. Each stored hash names its cost, so this can be changed later. */
     public static final Cost CURRENT = new Cost(19 * 1024, 2, 1, 32);

@@ -6,10 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * The passwords that a guesser tries first: the 30,000 of zxcvbn's list, in any case. The list is
- * read when it is first needed.
- */
+/** The 30,000 most common passwords from zxcvbn's list, compared case-insensitively. The list is loaded on first use. */
 public final class CommonPasswords {
   private static final Set<String> LISTED = load();
 

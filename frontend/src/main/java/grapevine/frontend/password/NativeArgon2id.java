@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The reference implementation, in C. */
+/** Computes Argon2id password hashes with the reference implementation, which is written in C. */
 final class NativeArgon2id {
   private static final Logger LOG = LoggerFactory.getLogger(NativeArgon2id.class);
 

@@ -8,10 +8,7 @@ import java.awt.image.BufferedImage;
 import java.awt.image.ColorModel;
 import java.awt.image.ComponentColorModel;
 
-/**
- * Puts a colour behind a transparent picture, since JPEG has no transparency. It is white, unless
- * the picture itself is white and would vanish, as logos for dark pages do.
- */
+/** Fills in the background of a transparent picture, since JPEG has no transparency. The background is white, unless the picture itself is white and would vanish, like a logo made for dark pages. */
 final class Backdrop {
   private static final Color SLATE = new Color(0x44, 0x4b, 0x55);
   private static final int LIGHT_MIN = 225;

@@ -8,7 +8,7 @@ import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
 
-/** Reads the pixels of a checked file, but only as many as the largest size needs. */
+/** Decodes a validated image file, at no higher resolution than the largest served size needs. */
 final class Decoding {
   private static final long DECODED_BYTES_MAX = 18_000_000;
 

@@ -4,10 +4,7 @@ import java.awt.geom.AffineTransform;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/**
- * Finds the orientation in a camera's notes, which are laid out as a TIFF file. It reads nothing
- * else, and so takes no memory, whatever the notes claim.
- */
+/** Reads the orientation from a photo's Exif metadata, which is structured like a TIFF file. It reads nothing else, so it allocates no memory, whatever sizes the metadata declares. */
 final class Exif {
   static final int UPRIGHT = 1;
 

@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
 
-/**
- * The blob that replica managers keep for a photo: one byte for the format, and then for each
- * {@link PhotoSize} a length of four bytes and a JPEG file.
- */
+/** The binary format in which replica managers store a photo: one format byte, and then, for each {@link PhotoSize}, a four-byte length and a JPEG file. */
 public final class PackedPhoto {
   private static final byte FORMAT = 1;
 

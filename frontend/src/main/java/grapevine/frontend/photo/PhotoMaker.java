@@ -7,10 +7,7 @@ import java.util.ServiceConfigurationError;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Turns a JPEG, PNG or WebP file into a {@link PackedPhoto}. It keeps a processor busy, and its
- * bounds on memory hold for one photo at a time. Java's graphics are loaded with the first photo.
- */
+/** Converts a JPEG, PNG or WebP file into a {@link PackedPhoto}. The conversion is CPU-heavy, and its memory limits assume one photo at a time. Java's graphics libraries are loaded with the first photo. */
 public final class PhotoMaker {
   private static final Logger LOG = LoggerFactory.getLogger(PhotoMaker.class);
 

@@ -1,10 +1,10 @@
 package grapevine.frontend.photo;
 
-/** No photo can be made from a file. The message tells its sender why, and what to do. */
+/** Thrown when an uploaded file cannot be converted into a photo. The message tells the uploader why, and what to do. */
 public final class PhotoRefused extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** Clients switch on the names. */
+  /** Why a photo was rejected. Clients depend on these names. */
   public enum Reason {
     EMPTY,
     OTHER_FORMAT,

@@ -7,12 +7,11 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A file that is whole and small enough to be decoded. The decoders cannot be asked for that: they
- * paint what is missing grey, and take as much memory as a file tells them to.
+ * An image file that has been checked to be complete and small enough to decode. The decoders do not check this themselves: they paint missing parts grey, and allocate as much memory as the file declares.
  *
- * @param format as ImageIO names it
- * @param picture the bytes up to the end of the picture; phones append films and depth maps
- * @param exif the camera's notes, which say where the top is; empty if there are none
+ * @param format the format's name in ImageIO
+ * @param picture the bytes up to the end of the picture; phones append videos and depth maps
+ * @param exif the Exif metadata, which includes the orientation; empty if there is none
  */
 record PictureFile(String format, ByteBuffer picture, int width, int height, ByteBuffer exif) {
   /** Phones make 12 to 64 megapixels. */

@@ -14,9 +14,7 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/**
- * Makes the upright JPEG files of all sizes. They are written from pixels, so no metadata stays.
- */
+/** Produces a correctly rotated JPEG file of a photo in each size. The files are encoded from raw pixels, so they contain no metadata. */
 final class Resizing {
   private static final int QUALITY_PERCENT = 78;
   private static final int QUALITY_STEP = 15;

@@ -1,5 +1,2 @@
-/**
- * Makes the sizes of a photo from the file that a phone sends. It knows neither HTTP nor the
- * cluster. {@link grapevine.frontend.photo.PhotoMaker} is the way in.
- */
+/** Converts an uploaded image file into a photo in several sizes. The package depends on neither HTTP nor the cluster. Its entry point is {@link grapevine.frontend.photo.PhotoMaker}. */
 package grapevine.frontend.photo;

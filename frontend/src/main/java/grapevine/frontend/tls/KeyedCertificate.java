@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A private key, its certificate, and those of the authorities that have signed it, in order.
+ * A private key and its certificate chain: the server's certificate, followed by those of the authorities that signed it.
  *
- * @param keyFile the file that had the private key
+ * @param keyFile the file from which the private key was read
  */
 record KeyedCertificate(PrivateKey key, List<X509Certificate> chain, Path keyFile) {
   private static final Logger LOG = LoggerFactory.getLogger(KeyedCertificate.class);

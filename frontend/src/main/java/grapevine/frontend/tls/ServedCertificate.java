@@ -8,10 +8,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The certificate that new connections get. Programs such as certbot replace its files every few
- * weeks, so they are read again, and a front end never needs a restart for that. Thread-safe.
- */
+/** The TLS certificate that new connections receive. Programs such as certbot replace the certificate files every few weeks, so this class reloads them, and the front end needs no restart. Thread-safe. */
 public final class ServedCertificate {
   private static final Logger LOG = LoggerFactory.getLogger(ServedCertificate.class);
 

@@ -1,2 +1,2 @@
-/** The certificate of the public API: its files, in the forms that people have them. */
+/** Loads the TLS certificate of the public API from files in the common formats. */
 package grapevine.frontend.tls;

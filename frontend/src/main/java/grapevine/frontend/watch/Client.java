@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Who has opened a stream, and may see all that it watches.
+ * The user who opened an event stream, and who is permitted to see everything that the stream watches.
  *
  * @param session empty for a guest
- * @param seen what the client had seen when its rights were checked
- * @param expiryMillis when a session expires, with its renewals
+ * @param seen what the client had seen when its permissions were checked
+ * @param expiryMillis when the session expires, including renewals
  */
 public record Client(
     Viewer viewer, Optional<Session> session, Token seen, ToLongFunction<Session> expiryMillis) {

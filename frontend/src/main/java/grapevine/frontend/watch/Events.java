@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Server-sent events that go to a client in one write. They are put together from finished JSON.
- */
+/** A batch of server-sent events that is sent to a client in one write. It is assembled from JSON that is already serialised. */
 final class Events {
   private final List<ByteBuffer> parts = new ArrayList<>();
   private int size;

@@ -4,7 +4,7 @@ import grapevine.ordering.WatchResult;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.Payload;
 
-/** One version of an order in a list, as clients get it. */
+/** One version of an order in a watched list, rendered as the JSON that clients receive. */
 final class Item {
   private static final int OWN_BYTES = 150;
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the events that turn the list which a client has into the present one. */
+/** Compares the list that a client last received with the current list, and writes the differences as events. */
 final class ListChanges {
   private final String head;
 

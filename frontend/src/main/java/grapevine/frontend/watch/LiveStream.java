@@ -6,11 +6,7 @@ import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One client's open event stream. Nothing is queued for it: while a write runs, its watchers only
- * fall behind, and the next write brings them up to date. So a slow reader delays nobody. An
- * event's id is a causal token, so a client that reconnects to any front end sees nothing older.
- */
+/** One client's open event stream. Events are not queued: changes that happen during a write are combined into the next write, so a slow reader delays no other client. An event's id is a causal token, so a client that reconnects to any front end never sees older data. */
 final class LiveStream implements EventStream.Owner {
   private static final long KEEP_ALIVE_NANOS = 9_000_000_000L;
   private static final long STUCK_NANOS = 20_000_000_000L;
@@ -29,7 +25,7 @@ final class LiveStream implements EventStream.Owner {
   private volatile boolean isBehind;
   private volatile boolean isClosed;
 
-  /** What a stream needs of the others. */
+  /** The services that an event stream needs from the component that manages all streams. */
   interface Host {
     String sign(Token token);
 

@@ -23,11 +23,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The event streams that are open at this front end, and the thread that serves them. It runs one
- * round at a time. So when the cluster is busy, watchers get their news later and in larger
- * portions, and orders come first. Thread-safe.
- */
+/** Manages all event streams that are open at this front end, and the thread that serves them. The thread runs one refresh round at a time. When the cluster is busy, clients therefore get updates later and in larger batches, and orders take priority. Thread-safe. */
 public final class LiveStreams implements ChangeObserver, AutoCloseable {
   static final int STREAMS_MAX = 12_000;
   static final int OF_CUSTOMER_MAX = 8;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Picks a courier's nearest offers from the parts of the area, without looking at each offer. */
+/** Picks the delivery offers nearest to a courier from the parts of the courier's area, without examining every offer. */
 final class Nearest {
   private static final Comparator<Near> BY_RANK =
       Comparator.comparingLong(Near::rank).thenComparing(Near::order);

@@ -11,11 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/**
- * The line in which streams wait to be opened. When a front end dies, thousands of its clients come
- * here at once. Only a few are checked at a time, so they take no room from orders. Those for whom
- * the line is too long are told to come back at different times. Thread-safe.
- */
+/** Queues the requests that open an event stream. When a front end fails, thousands of its clients reconnect here simultaneously. Only a few are processed at a time, so that they do not use up the concurrency limit that orders need. When the queue is full, clients are told to retry after a random delay. Thread-safe. */
 public final class OpeningQueue {
   static final int RUNNING_MAX = 32;
   static final int WAITING_MAX = 1_000;

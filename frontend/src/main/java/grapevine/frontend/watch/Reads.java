@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/** Reads watched things from the cluster. Each query goes to two replica managers, as all do. */
+/** Queries the cluster for the orders and lists that event streams watch. Like every query, each is sent to two replica managers. */
 record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
   private static final int THINGS_MAX = 1_024;
 
@@ -39,7 +39,7 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
 
   private static final Viewer ANYBODY = new Viewer("watch", "watch", Role.OPERATOR);
 
-  /** The front end's loop, or a test's state in memory. */
+  /** Executes queries: the front end's event loop in production, an in-memory state in tests. */
   interface Cluster {
     CompletableFuture<Completion> query(Optional<Token> token, Payload query);
   }
@@ -51,7 +51,7 @@ record Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
    */
   record Seen(WatchResult sight, Map<Long, WatchResult.OrderBody> bodies, Token token, int durability) {}
 
-  /** The cluster has not answered. */
+  /** The result of a read that the cluster did not answer. */
   static final class Failed extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -2,7 +2,7 @@ package grapevine.frontend.watch;
 
 import grapevine.ordering.orders.Order;
 
-/** Makes the JSON of an order as clients get it. */
+/** Renders an order as the JSON that clients receive. */
 public interface Renderer {
   byte[] render(Order order, int durability);
 }

@@ -23,11 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps streams up to date in rounds. A round reads all that has changed with one query, renders
- * each order once, and lets the streams send. It has no thread and no clock, and only one round
- * runs at a time.
- */
+/** Keeps event streams up to date in rounds. Each round fetches everything that has changed with one query, renders each order once, and then lets the streams send. This class has no thread or clock of its own, and only one round runs at a time. */
 final class Rounds {
   /** How long tokens are not merged, after no replica manager has covered a merged one. */
   private static final long APART_NANOS = 10_000_000_000L;

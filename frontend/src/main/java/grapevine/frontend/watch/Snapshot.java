@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * A watched thing as it was last read. It is replaced only when something in it has changed. What
- * is derived from it is made once, for all its watchers.
- */
+/** The last state read of a watched order or list. A snapshot is replaced only when its content changes. Data derived from it is computed once and shared by all its watchers. */
 final class Snapshot {
   private final List<Item> items;
   private final String nextCursor;

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** One watched thing, as this front end knows it, and all who watch it here. */
+/** One watched order or list at this front end: its last known state, and all its watchers. */
 final class Subscription {
   /** Offers go to so many couriers that each change cannot be sent alone. */
   private static final long OFFERS_PACE_NANOS = 1_000_000_000;

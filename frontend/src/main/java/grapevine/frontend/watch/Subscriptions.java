@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** All subscriptions of a front end: who has which, and which have to be read next. */
+/** Tracks all watched orders and lists at a front end: which streams watch each one, and which must be read from the cluster next. */
 final class Subscriptions {
   private static final long CHECK_NANOS = 10_000_000_000L;
 

@@ -11,10 +11,10 @@ import grapevine.ordering.deliveries.OfferArea;
 import java.util.List;
 
 /**
- * One thing that a client wants to see on its stream, and in which form.
+ * A client's request to see one order or list on its event stream, and the format in which to send it.
  *
- * @param name for {@link Form#WHOLE} the name of the events, else the client's word for the watch
- * @param things one; or the parts of the area
+ * @param name for {@link Form#WHOLE} the name of the events, otherwise the client's name for the watch
+ * @param things the one order or list; or the parts of a courier's area
  * @param area null unless this is a courier's list of the nearest offers
  */
 public record Watch(Form form, String name, List<WatchTarget> things, OfferArea area) {

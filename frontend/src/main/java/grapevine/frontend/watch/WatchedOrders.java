@@ -11,11 +11,7 @@ import grapevine.protocol.Token;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The open orders that kitchens watch at this front end, so that a command needs no query first. An
- * order is used only if no change of its list is announced, and the list covers the client's token
- * and this front end's last write to the order. Thread-safe.
- */
+/** A cache of the open orders that kitchens watch at this front end, which lets a command skip the query for its order. A cached order is used only if no change to its list has been announced, and the list includes everything that the client has seen and this front end's last write to the order. Thread-safe. */
 public final class WatchedOrders {
   private static final int ORDERS_MAX = 2_048;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** One {@link Watch} of one stream: what its client has been sent, and what it still lacks. */
+/** Tracks one {@link Watch} of one event stream: what the client has already been sent, and what it still needs. */
 final class Watcher {
   private final LiveStream stream;
   private final Watch watch;

@@ -45,7 +45,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
         .put("/v1/accounts/{name}/approval", calls.firstRepeatableWrite(this::approve));
   }
 
-  /** {@code role} may be left out. */
+  /** The body of a sign-up request. The {@code role} is optional. */
   record AccountRequest(String name, String password, Role role) {
     AccountRequest {
       Bounds.required("name", name, Bounds.NAME_CHARS);

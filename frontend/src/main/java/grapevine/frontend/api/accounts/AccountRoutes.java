@@ -6,7 +6,7 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.SessionSigner;
 
-/** Adds the routes of names, accounts, sessions, owners, staff and links. */
+/** Registers the routes for names, accounts, sessions, owners, staff and one-time links. */
 public final class AccountRoutes {
   private AccountRoutes() {}
 

@@ -24,10 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Shows what a link allows, and does it. The secret is in the body, so that no log has it. Nobody
- * is logged in by a link: the client logs in afterwards, with the name and the password.
- */
+/** Shows what a one-time link (for setup, an invitation or a password reset) allows, and redeems the link. The link's secret is sent in the request body, so that it appears in no log. Redeeming a link does not log the user in: the client logs in afterwards with name and password. */
 record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
   void addTo(Router router) {
     router
@@ -46,10 +43,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
     }
   }
 
-  /**
-   * A new account needs name and password, a reset the password. With neither, the caller's account
-   * joins.
-   */
+  /** The body of a request that redeems a link. Creating an account needs a name and a password, and a password reset needs only the password. With neither, the link applies to the caller's account. */
   record Use(String secret, String name, String password) {
     Use {
       Bounds.required("secret", secret, Bounds.ID_CHARS);
@@ -65,7 +59,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
     }
   }
 
-  /** What a retry must repeat. The cluster keeps a fast hash of it, so the password is left out. */
+  /** The parts of the request that a retry must repeat. The cluster stores a fast hash of them, so the password is left out. */
   private record Shape(String linkId, String name) {}
 
   /**

@@ -21,10 +21,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code POST /v1/links}: makes a link that works once, to set a cluster up, to invite somebody or
- * to reset a password. Its secret stands behind the #, which browsers send to no server.
- */
+/** {@code POST /v1/links}: creates a one-time link to set up a cluster, invite a person or reset a password. The link's secret is in the URL fragment (after the #), which browsers never send to a server. */
 record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer) {
   private static final Duration INVITATION_LIFE = Duration.ofDays(7);
   private static final Duration RESET_LIFE = Duration.ofDays(1);

@@ -11,7 +11,7 @@ import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.UniqueName;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/names}: registers a name. The first to ask for it keeps it for ever. */
+/** {@code POST /v1/names}: registers a unique name. The first caller to request a name keeps it permanently. */
 record NameApi(CallHandler calls) {
   void addTo(Router router) {
     router.post("/v1/names", calls.firstWrite(this::register));

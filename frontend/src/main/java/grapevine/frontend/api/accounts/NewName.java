@@ -11,14 +11,9 @@ import grapevine.ordering.accounts.UniqueName;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the key under which a new name is registered. Names that read alike, such as "Café" and
- * "cafe", have the same key, so the forced sequence gives them to only one owner.
+ * Finds the key under which a new unique name is registered. Names that look alike, such as "Café" and "cafe", have the same key, so only one owner can register them.
  *
- * <p>The first release has registered "Café" under "café". Such a name is looked up here before a
- * new one is registered. No new one can appear in between, because a front end uses the old keys
- * only until the whole cluster has this release. So a race remains only with a front end that has
- * not heard of the new feature level yet. Old names that belong to no account cannot be listed, so
- * only the same spelling finds them.
+ * <p>The first release registered "Café" under the key "café", so this class looks up that old key before a new name is registered. No old-style key can be added in between, because front ends use old keys only until the whole cluster runs this release. A race remains only with a front end that has not yet learned of the new feature level. Old names that belong to no account cannot be listed, so only the identical spelling finds them.
  */
 final class NewName {
   /** A page looks at 2,000 accounts. */

@@ -18,13 +18,13 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code PUT /v1/restaurants/{id}/owner}: operators give a restaurant to an account. */
+/** {@code PUT /v1/restaurants/{id}/owner}: an operator makes an account the owner of a restaurant. */
 record OwnerApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router.put("/v1/restaurants/{id}/owner", calls.firstRepeatableWrite(this::give));
   }
 
-  /** Null removes the owner; the field is required. */
+  /** The new owner of a restaurant. The field is required; null removes the owner. */
   record OwnerRequest(@JsonProperty(required = true) String account) {
     OwnerRequest {
       Bounds.optional("account", account, Bounds.NAME_CHARS);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code PUT /v1/password}: somebody who knows the password chooses another. */
+/** {@code PUT /v1/password}: a user who knows the current password sets a new one. */
 record PasswordChange(SessionChecks sessions, Passwords passwords, LoginAttempts attempts) {
   record Body(String oldPassword, String password) {
     Body {

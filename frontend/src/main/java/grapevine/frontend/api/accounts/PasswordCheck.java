@@ -6,7 +6,7 @@ import grapevine.ordering.accounts.Account;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets another feature ask for an account's password. A wrong one counts as a failed login. */
+/** Verifies an account's password on behalf of other endpoints. A wrong password counts as a failed login. */
 public record PasswordCheck(Passwords passwords, LoginAttempts attempts) {
 
   /** Refuses the request at its field {@code password} unless this is the account's. */

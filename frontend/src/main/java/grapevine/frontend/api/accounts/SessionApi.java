@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/sessions}: logging in and out, and who the caller is. */
+/** {@code /v1/sessions}: logs users in and out, and returns the current user. */
 record SessionApi(
     CallHandler calls, Passwords passwords, LoginAttempts attempts, SessionSigner signer) {
 
@@ -47,7 +47,7 @@ record SessionApi(
                 new PasswordChange(calls.sessions(), passwords, attempts)::answer));
   }
 
-  /** Passwords of the wrong length are accepted here, and then simply do not match. */
+  /** The body of a login request. A password of the wrong length is accepted here, and then simply does not match. */
   record LoginRequest(String name, String password) {
     LoginRequest {
       boolean isThere = name != null && password != null;

@@ -21,9 +21,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code /v1/restaurants/{id}/staff}: who works there. New people come by a link ({@link LinkApi}).
- */
+/** {@code /v1/restaurants/{id}/staff}: lists and changes a restaurant's staff. New staff join through an invitation link ({@link LinkApi}). */
 record StaffApi(CallHandler calls) {
   private static final String STAFF = "/v1/restaurants/{id}/staff";
 

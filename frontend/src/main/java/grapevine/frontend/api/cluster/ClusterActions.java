@@ -18,10 +18,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Passes operators' instructions to one replica manager: its status, and faults to inject if it was
- * started with --chaos. On a playground, everybody may inject faults. Each instruction is logged.
- */
+/** Forwards an operator's command to one replica manager: a change of its status, or faults to inject if it was started with --chaos. In playground mode, anyone may inject faults. Each command is logged. */
 record ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed feed) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
   private static final int DELAY_MILLIS_MAX = 10_000;
@@ -44,7 +41,7 @@ record ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed f
     }
   }
 
-  /** Faults that are left out are ended, so an empty request heals everything. */
+  /** The faults to inject into a replica manager. Omitted faults are stopped, so an empty request stops all of them. */
   record ChaosRequest(
       Boolean killed, Boolean gossipPaused, List<String> cut, Map<String, Integer> delayMillis) {
     ChaosRequest {

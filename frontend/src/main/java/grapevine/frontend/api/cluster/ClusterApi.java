@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/**
- * The state of the cluster as this front end sees it, and whether the front end can serve requests.
- * For operators, scripts and load balancers.
- */
+/** Reports the state of the cluster as this front end sees it, and whether this front end is ready to serve requests. Operators, scripts and load balancers use these endpoints. */
 record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
   private static final HexFormat HEX = HexFormat.of();
 
@@ -44,7 +41,7 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
   record FrontEndDocument(
       String name, String url, Map<String, Long> timestamp, String release, Integer level) {}
 
-  /** The numbers are null if the replica manager has never reported. */
+  /** The state of one replica manager. The numbers are null if it has never reported. */
   record ReplicaDocument(
       String name,
       String url,

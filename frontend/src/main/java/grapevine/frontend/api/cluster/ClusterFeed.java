@@ -27,11 +27,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends the state of the cluster to the live views, as frames: up to five a second while something
- * changes, otherwise one a second. A live view that is still receiving a frame misses the next
- * ones. Thread-safe.
- */
+/** Streams the state of the cluster to the browsers that show the live view: up to five frames a second while the state changes, otherwise one a second. A browser that is still receiving a frame skips the following ones. Thread-safe. */
 public final class ClusterFeed implements AutoCloseable {
   static final int WATCHERS_MAX = 64;
   private static final Duration FRAME_PAUSE = Duration.ofMillis(200);

@@ -20,12 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
-/**
- * The data behind the live view: the state of the cluster at {@code /v1/cluster/events}, the
- * content of the caller's causal token at {@code /v1/cluster/token}, and which replica managers
- * have an order at {@code /v1/cluster/orders/{id}}. None of it reveals what was ordered, so
- * everybody may read it.
- */
+/** The endpoints of the live view, the page that shows the cluster in real time: the cluster's state at {@code /v1/cluster/events}, the content of the caller's causal token at {@code /v1/cluster/token}, and the replica managers that have an order at {@code /v1/cluster/orders/{id}}. They reveal nothing about what was ordered, so they are public. */
 final class ClusterLive {
   private static final int FOLLOWED_MAX = 16;
 

@@ -6,7 +6,7 @@ import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Router;
 
-/** Adds the routes of the cluster's state, its live view and its playground. */
+/** Registers the routes for the cluster's state, its live view and fault injection. */
 public final class ClusterRoutes {
   private ClusterRoutes() {}
 

@@ -14,11 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/**
- * The newest messages and records of all replica managers, at {@code /v1/cluster/steps}, for the
- * live view's space-time diagram. An update is named by a part of its order id, which shows the
- * diagram's readers their own orders and is of no other use. Thread-safe.
- */
+/** {@code /v1/cluster/steps}: returns the latest messages and log records of all replica managers, for the space-time diagram in the live view. An update is labelled with only part of its order id: enough for viewers to recognise their own orders, and useless for anything else. Thread-safe. */
 final class ClusterSteps {
   private static final String PATH = "/internal/steps";
 
@@ -34,7 +30,7 @@ final class ClusterSteps {
 
   private record Asked(long atMillis, CompletableFuture<Reply> answer) {}
 
-  /** The steps are empty if the replica manager does not answer, or has an older release. */
+  /** The recent steps of one replica manager. They are empty if it does not answer or runs an older release. */
   private record Of(String name, List<JsonNode> steps) {}
 
   private record Steps(String at, List<Of> replicaManagers) {}

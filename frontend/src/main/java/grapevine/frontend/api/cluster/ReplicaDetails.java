@@ -15,10 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
-/**
- * The newest status page of each replica manager, for the live view. At most one request to each is
- * open. Only fields that everybody may see are kept. Thread-safe.
- */
+/** Caches the latest status page of each replica manager for the live view, keeping only the public fields. At most one request to each replica manager is in flight. Thread-safe. */
 final class ReplicaDetails {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
   private static final List<String> SHOWN =

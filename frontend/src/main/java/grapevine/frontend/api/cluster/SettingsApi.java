@@ -17,9 +17,7 @@ import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.OriginParser;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code /v1/settings}: how the cluster does business. Everybody reads them; operators change them.
- */
+/** {@code /v1/settings}: the business settings of the whole cluster. Anyone can read them; only operators can change them. */
 record SettingsApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router
@@ -27,7 +25,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
         .put("/v1/settings", calls.firstRepeatableWrite(this::change));
   }
 
-  /** Those that are left out stay as they are. */
+  /** The settings to change. Omitted settings keep their value. */
   record Changes(
       Settings.Business business,
       ServiceFee serviceFee,

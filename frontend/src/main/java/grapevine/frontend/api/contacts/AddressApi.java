@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/addresses}: the delivery addresses that are kept with an account. */
+/** {@code /v1/addresses}: the delivery addresses saved in an account. */
 public record AddressApi(CallHandler calls) {
   private static final String ALL = "/v1/addresses";
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** The caller's open orders. People often allow messages only after they have placed one. */
+/** Finds the caller's open orders. Users often turn on notifications only after they have placed an order. */
 public final class OwnOrders {
   /** So many of the newest orders are looked at. Those for later come first. */
   private static final int NEWEST = 20;

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/push-subscriptions}: the browsers on which a person is told of orders. */
+/** {@code /v1/push-subscriptions}: manages the browsers in which a user receives push notifications about orders. */
 public record SubscriptionApi(CallHandler calls, DeliveryApi deliveries) {
   private static final String ALL = "/v1/push-subscriptions";
 
@@ -34,7 +34,7 @@ public record SubscriptionApi(CallHandler calls, DeliveryApi deliveries) {
         .delete(ALL + "/{subscriptionId}", calls.firstRepeatableWrite(SubscriptionApi::remove));
   }
 
-  /** Whoever has the endpoint and the keys can send to the browser, so they are never shown. */
+  /** A push subscription as the API returns it. Its endpoint and keys are left out, because they would let anyone send notifications to the browser. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
       String id, PushSubscription.Purpose purpose, String restaurantId, String createdAt) {

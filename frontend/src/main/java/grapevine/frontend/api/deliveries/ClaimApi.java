@@ -19,7 +19,7 @@ import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
 import java.util.concurrent.CompletableFuture;
 
-/** A courier claims a delivery, or gives it back. Only one courier can have a delivery. */
+/** Lets a courier claim a delivery or release it again. Only one courier can have a delivery at a time. */
 record ClaimApi(CallHandler calls) {
   void addTo(Router router) {
     router
@@ -31,7 +31,7 @@ record ClaimApi(CallHandler calls) {
 
   private record Claimed(String id, String status, String courier) {}
 
-  /** Gives who has the delivery afterwards; null for nobody. */
+  /** Claims or releases a delivery, and returns the courier who has it afterwards, or null if none does. */
   private interface Step {
     CompletableFuture<String> take(ClusterCall call, DeliveryQuery.FoundClaim found);
   }

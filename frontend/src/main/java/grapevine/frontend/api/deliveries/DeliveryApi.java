@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Couriers list offers, and the deliveries that they have or had. */
+/** Lets couriers list the deliveries on offer, and their own current and past deliveries. */
 public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
   public void addTo(Router router) {
     router

@@ -32,10 +32,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A restaurant chooses who is offered its deliveries, and hands single ones to its own people. Both
- * are causal updates, so they work without a majority.
- */
+/** Lets a restaurant choose which couriers are offered its deliveries, and assign individual deliveries to its own drivers. Both are causal updates, so they work even when most replica managers are unreachable. */
 record DriverApi(CallHandler calls) {
   private static final String DRIVERS = "/v1/restaurants/{id}/drivers";
 

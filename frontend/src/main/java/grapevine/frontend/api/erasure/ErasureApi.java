@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** {@code /v1/erasures}: asking to forget a person, and seeing how far that is. */
+/** {@code /v1/erasures}: requests the erasure of a person's data, and shows the progress of the erasure. */
 public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCheck passwords) {
   public void addTo(Router router) {
     router
@@ -38,7 +38,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
     new ErasurePreviewApi(calls, operators).addTo(router);
   }
 
-  /** Without an account and without orders, the caller is meant. */
+  /** The body of an erasure request. If it names no account and no orders, the caller's own data is erased. */
   record Wish(String password, String account, List<String> orderIds, Boolean wholeCustomer) {
     Wish {
       Bounds.optional("password", password, Bounds.NOTE_CHARS);

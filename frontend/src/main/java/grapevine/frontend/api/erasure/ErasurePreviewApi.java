@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** {@code GET /v1/erasure-preview}: whom an operator would erase, and how many orders. */
+/** {@code GET /v1/erasure-preview}: shows an operator whose data an erasure would remove, and from how many orders. */
 record ErasurePreviewApi(CallHandler calls, OperatorRights operators) {
   /** More would not fit into a URL. */
   private static final int ORDERS_MAX = 100;

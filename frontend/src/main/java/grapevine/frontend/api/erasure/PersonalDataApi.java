@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** {@code GET /v1/personal-data}: all that is known of a person, as one file. Thread-safe. */
+/** {@code GET /v1/personal-data}: exports all data stored about a person as one file. Thread-safe. */
 public final class PersonalDataApi {
   /** About 25,000 orders. A file is built in memory. */
   private static final int CHARS_MAX = 32 << 20;
@@ -46,7 +46,7 @@ public final class PersonalDataApi {
     router.get("/v1/personal-data", this::export, "account", "order");
   }
 
-  /** The pages that have come so far. */
+  /** An export in progress, with the pages of data that have been read so far. */
   private static final class Export {
     private final Map<Part, Map<String, RawValue>> parts = new EnumMap<>(Part.class);
     private long chars;

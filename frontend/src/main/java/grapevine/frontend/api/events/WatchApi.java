@@ -36,10 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * The event streams. {@code /v1/events} sends changes, of several things. The others send the whole
- * order, or the first page of a list as the same path without {@code /events} returns it.
- */
+/** The endpoints for server-sent events. {@code /v1/events} sends incremental changes for several orders or lists on one stream. The other endpoints send a whole order, or the first page of a list, in the format of the same path without {@code /events}. */
 public final class WatchApi {
   private static final int WATCHES_MAX = 16;
   private static final String WATCH = "watch";
@@ -59,7 +56,7 @@ public final class WatchApi {
     this.deliveryApi = deliveryApi;
   }
 
-  /** Checks that the caller may watch something, and says what that is. */
+  /** Checks that the caller may watch an order or list, and returns what to watch. */
   private interface Wish extends Function<ClusterCall, CompletableFuture<Watch>> {}
 
   public void addTo(Router router) {

@@ -26,7 +26,7 @@ import grapevine.ordering.text.EmailParser;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/email}: the caller's own address, and whether mail gets there. */
+/** {@code /v1/email}: manages the caller's email address, and shows whether email reaches it. */
 record EmailApi(CallHandler calls, MailKeys keys) {
 
   void addTo(Router router) {

@@ -21,10 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code /v1/mail-links}: what the links in mails do. They work on any device, whoever is logged in
- * there. Each is a POST, so that no log has the secret and no scanner of links sets one off.
- */
+/** {@code /v1/mail-links}: handles the links in emails. They work on any device, regardless of who is logged in there. Each is a POST, so that the link's secret appears in no log and a link scanner cannot trigger the action. */
 record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   private static final int SECRET_CHARS_MAX = 2 * Bounds.ID_CHARS;
 

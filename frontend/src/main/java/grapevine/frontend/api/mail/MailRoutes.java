@@ -6,7 +6,7 @@ import grapevine.frontend.api.accounts.PasswordCheck;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.mail.MailKeys;
 
-/** Adds the routes of e-mail. */
+/** Registers the routes for email. */
 public final class MailRoutes {
   private MailRoutes() {}
 

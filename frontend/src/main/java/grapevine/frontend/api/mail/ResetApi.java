@@ -16,10 +16,7 @@ import grapevine.ordering.text.EmailParser;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code POST /v1/password-resets}: mails the link with which somebody chooses a new password. It
- * takes the same steps and gives the same answer, whether or not a mail is sent.
- */
+/** {@code POST /v1/password-resets}: emails a link for choosing a new password. It takes the same steps and returns the same response whether or not an email is sent. */
 record ResetApi(CallHandler calls, MailKeys keys) {
 
   void addTo(Router router) {

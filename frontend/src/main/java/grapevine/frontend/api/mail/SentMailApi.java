@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/mails}: operators see how the last mails went, and send one as a test. */
+/** {@code /v1/mails}: lets operators see the delivery status of recent emails and send a test email. */
 record SentMailApi(CallHandler calls, OperatorRights operators, EmailApi email) {
 
   void addTo(Router router) {

@@ -1,2 +1,2 @@
-/** E-mail: a person's address, the links in mails, the reset of a password, and the last mails. */
+/** The endpoints for email: a user's address, the links in emails, password resets and the list of recent emails. */
 package grapevine.frontend.api.mail;

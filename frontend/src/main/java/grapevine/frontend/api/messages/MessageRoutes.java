@@ -3,7 +3,7 @@ package grapevine.frontend.api.messages;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.http.Router;
 
-/** Adds the routes of notices, messages and broadcasts. */
+/** Registers the routes for notices, messages and broadcasts. */
 public final class MessageRoutes {
   private MessageRoutes() {}
 

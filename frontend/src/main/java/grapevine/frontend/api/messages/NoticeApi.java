@@ -15,7 +15,7 @@ import grapevine.ordering.messages.Notice;
 import grapevine.ordering.messages.PostNotice;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/notices}: the notice board, which everybody can read and write. */
+/** {@code /v1/notices}: a public notice board that anyone can read and post to. */
 record NoticeApi(CallHandler calls) {
   void addTo(Router router) {
     router

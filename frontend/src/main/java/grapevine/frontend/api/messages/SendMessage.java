@@ -11,7 +11,7 @@ import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends a message: the last step of every request that does. */
+/** Submits a message to the cluster. Every endpoint that sends a message ends with this step. */
 final class SendMessage {
 
   private SendMessage() {}

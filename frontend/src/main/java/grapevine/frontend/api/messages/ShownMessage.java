@@ -7,9 +7,9 @@ import grapevine.ordering.text.AllergyWords;
 import java.util.List;
 
 /**
- * A message about an order, as those who cook and carry it get it.
+ * A message about an order, as the API returns it to the kitchen and the courier.
  *
- * @param mentionsAllergy whether the text may speak of an allergy
+ * @param mentionsAllergy whether the text appears to mention an allergy
  */
 record ShownMessage(@JsonUnwrapped Message message, boolean mentionsAllergy) {
   /** A page of a list. */

@@ -23,7 +23,7 @@ import grapevine.ordering.payments.ResolvePaymentIssue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The money that needs a person, and the comparisons of our book with Stripe's. */
+/** Lists the payment problems that a person has to resolve, and the reconciliations of the payment ledger with Stripe's records. */
 record MoneyApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router
@@ -122,7 +122,7 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
     }
   }
 
-  /** Gets the restaurant whose cases the caller may see, or null for all. */
+  /** An endpoint for payment problems. It receives the restaurant whose problems the caller may see, or null for all restaurants. */
   private interface CasesWork {
     CompletableFuture<Reply> on(ClusterCall call, String restaurantId);
   }

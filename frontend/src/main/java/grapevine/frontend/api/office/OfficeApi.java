@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** {@code /v1/office}: operators look for restaurants, accounts and orders in the whole cluster. */
+/** {@code /v1/office}: lets operators search all restaurants, accounts and orders in the cluster. */
 public record OfficeApi(CallHandler calls, OperatorRights operators) {
   /** Somebody who asks to be erased may have ordered years ago. */
   private static final int DAYS_MAX = 3_660;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code GET /v1/record}: who did what with special rights, and when. Nothing here changes it. */
+/** {@code GET /v1/record}: reads the audit log, which records who performed each privileged action and when. The API cannot change the log. */
 record RecordApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router.get("/v1/record", this::list, "kind", "limit", "cursor");

@@ -24,11 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * Answers a change of a restaurant's settings with the orders that the new setting would refuse.
- * They stay as they are: the owner keeps or ends each one. Only orders count that the kitchen has
- * not answered, or has accepted for later. The caller has checked the rights and made the change.
- */
+/** After a restaurant changes a setting, lists the existing orders that the new setting would have refused. These orders are not changed: the owner decides whether to keep each one. Only orders that the kitchen has not answered, or has accepted for a later time, are listed. The caller has already checked permissions and made the change. */
 public record AffectedOrders(ClusterCall call, String restaurantId, long nowMillis) {
   record Affected(String id, String number, String wantedAt) {}
 

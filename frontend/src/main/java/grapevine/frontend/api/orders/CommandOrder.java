@@ -35,11 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code POST /v1/orders/{id}/{command}}: changes the status of an order, for its customer,
- * restaurant or courier. {@link CommandAuthorization} decides by the order's status whether the command is
- * allowed. A concurrent command may still win, so the answer says {@code "settled":false}.
- */
+/** {@code POST /v1/orders/{id}/{command}}: lets an order's customer, restaurant or courier change its status. {@link CommandRuling} decides from the current status whether the command is allowed. A concurrent command may still override this one, so the response contains {@code "settled":false}. */
 record CommandOrder(CallHandler calls) {
   private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
 

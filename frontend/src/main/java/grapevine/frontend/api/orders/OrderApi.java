@@ -16,10 +16,7 @@ import grapevine.ordering.answer.OrderResponse;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code /v1/orders}. Only an order's customer, restaurant and courier can see it, and operators.
- * Everybody else gets the same answer as for an order that does not exist.
- */
+/** {@code /v1/orders}: reads orders. Only an order's customer, restaurant and courier, and operators, can see it. All other callers get the same response as for an order that does not exist. */
 public final class OrderApi {
   private final CallHandler calls;
 

@@ -6,7 +6,7 @@ import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
 
-/** Adds the routes of quotes, orders and the times for which they are taken. */
+/** Registers the routes for quotes, orders and time slots. */
 public final class OrderRoutes {
   private OrderRoutes() {}
 

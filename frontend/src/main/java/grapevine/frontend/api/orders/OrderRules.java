@@ -9,10 +9,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.FoldedText;
 import java.util.regex.Pattern;
 
-/**
- * Checks an order's fields before the cluster is asked. The quote checks everything that depends on
- * the restaurant.
- */
+/** Validates an order's fields before the cluster is called. Checks that depend on the restaurant are made later, when the basket is priced. */
 final class OrderRules {
   /** The shortest numbers that couriers can call. */
   private static final int PHONE_DIGITS_MIN = 7;

@@ -21,10 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/**
- * {@code POST /v1/orders/{id}/shorten}: the kitchen takes dishes off an accepted order because they
- * have run out. An operator corrects a completed order in the same way.
- */
+/** {@code POST /v1/orders/{id}/shorten}: lets the kitchen remove sold-out dishes from an accepted order. An operator can correct a completed order in the same way. */
 final class OrderShortening {
   private static final Set<OrderStatus> FROM =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);

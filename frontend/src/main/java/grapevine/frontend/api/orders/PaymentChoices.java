@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The ways in which one basket can be paid.
+ * The payment methods that are available for one basket.
  *
- * @param possible empty if the restaurant has stated none
- * @param whyNotOnline what keeps this basket from being paid online; null if nothing does
+ * @param possible empty if the restaurant has not set any payment methods
+ * @param whyNotOnline the reason why this basket cannot be paid online; null if it can
  */
 public record PaymentChoices(List<PaymentMethod> possible, String whyNotOnline) {
   /**

@@ -24,12 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code POST /v1/orders} in two steps. First a query prices the basket, unless it was priced a
- * moment ago. It also finds the order if an earlier try has placed it. Then an update places the
- * order with these prices.
+ * {@code POST /v1/orders}: places an order in two steps. First a query prices the basket, unless a recent price is cached; this query also finds the order if an earlier attempt has already placed it. Then an update places the order at these prices.
  *
- * <p>Everything is checked between the two steps (R6b), except limited portions and vouchers. Those
- * are checked in the forced sequence.
+ * <p>All checks run between the two steps (R6b), except those of limited stock and vouchers, which need a forced update.
  */
 public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
   private static final String REPLAYED = "Idempotent-Replayed";

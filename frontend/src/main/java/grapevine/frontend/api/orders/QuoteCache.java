@@ -11,12 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A cache of priced baskets that can be ordered and contain nothing with limited portions. A price
- * found at some timestamp can be used for every client whose token is covered by that timestamp,
- * because a replica manager that is a little behind would answer the same. Entries expire quickly,
- * so that new prices are used soon.
- */
+/** Caches the prices of baskets that can be ordered and contain no dish with limited stock. A cached price can be served to any client that has seen no newer state than the one it was computed from, because a slightly lagging replica manager would return the same price. Entries expire quickly, so that price changes take effect soon. */
 final class QuoteCache {
   static final long AGE_MILLIS_MAX = 5_000;
   static final int BASKETS_MAX = 1_024;

@@ -7,10 +7,7 @@ import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Lets an order that has just ended give back what it took, before the answer leaves. So whoever
- * cancels can order the same again at once. If this fails, replica managers do it later.
- */
+/** Releases what an order had reserved, such as limited stock, as soon as the order ends and before the response is sent. A customer who cancels can therefore order the same again immediately. If the release fails, the replica managers perform it later. */
 final class ReservationRelease {
   /** An order settles within milliseconds, but a replica manager may hear of it a second later. */
   private static final long[] PAUSES_MILLIS = {20, 40, 80, 160, 300, 400, 500};

@@ -42,10 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code /v1/restaurants/{id}/slots}: the quarters of an hour for which a restaurant takes orders.
- * Its owner or an operator limits how many.
- */
+/** {@code /v1/restaurants/{id}/slots}: the 15-minute time slots for which a restaurant takes orders. The owner or an operator can limit the number of orders per slot. */
 record SlotApi(CallHandler calls, OperatorRights operators) {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final int OFFERED = 4;
@@ -61,7 +58,7 @@ record SlotApi(CallHandler calls, OperatorRights operators) {
    */
   record Day(String restaurantId, String date, Integer perQuarter, List<Slot> slots) {}
 
-  /** Null means unlimited; the field is required. */
+  /** The maximum number of orders per time slot. The field is required; null means unlimited. */
   record Limit(@JsonProperty(required = true) Integer perQuarter) {
     Limit {
       if (perQuarter != null) {

@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code /v1/telephone-orders}: the kitchen enters what a caller wants. Such an order is priced and
- * placed like any other, but is accepted at once.
- */
+/** {@code /v1/telephone-orders}: lets the kitchen enter an order that it takes over the phone. Such an order is priced and placed like any other, but is accepted immediately. */
 record TelephoneOrderApi(
     CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData, GuestIdSigner guests) {
   private static final int NATIONAL_DIGITS = 10;

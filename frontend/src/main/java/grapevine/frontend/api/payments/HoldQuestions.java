@@ -5,11 +5,7 @@ import grapevine.frontend.api.ClusterCall;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The questions that Stripe's events about holds have caused at this front end. Two events and the
- * returning customer tell of each hold at once. One read finds all there is, and each further
- * question would take places in the forced sequence. Thread-safe.
- */
+/** Ensures that this front end asks the cluster only once to check an order's card hold (payment authorisation) with Stripe. Two Stripe events and the returning customer all report the same hold almost simultaneously. One check is enough, and each extra check would cost forced updates. Thread-safe. */
 final class HoldQuestions {
   private static final int ORDERS_MAX = 2_000;
 

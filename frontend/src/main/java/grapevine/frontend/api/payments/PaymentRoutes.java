@@ -5,7 +5,7 @@ import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.http.Router;
 import grapevine.stripe.StripeEvents;
 
-/** Adds the routes of ways of payment, paying and refunds. */
+/** Registers the routes for payment methods, payments and refunds. */
 public final class PaymentRoutes {
   private PaymentRoutes() {}
 

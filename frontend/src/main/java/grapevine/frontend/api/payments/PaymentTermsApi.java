@@ -20,10 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * How a restaurant can be paid: the ways that it states, and the Stripe account that an operator
- * gives it. Both are causal updates, so they work without a majority.
- */
+/** Manages the payment methods that a restaurant accepts, and the Stripe account that an operator assigns to it. Both are causal updates, so they work even when most replica managers are unreachable. */
 record PaymentTermsApi(CallHandler calls, OperatorRights operators) {
   private static final String PAYMENTS = "/v1/restaurants/{id}/payments";
 

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Owners and operators give money back. The forced sequence decides whether enough is left. */
+/** Lets owners and operators refund payments. A forced update decides whether enough of the payment is left to refund. */
 record RefundApi(CallHandler calls) {
   void addTo(Router router) {
     router

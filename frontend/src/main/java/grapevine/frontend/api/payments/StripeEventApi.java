@@ -21,10 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code POST /v1/stripe/events}. An event only makes the cluster ask Stripe. Stripe repeats an
- * event that gets no 200, so every failure here is simply passed on.
- */
+/** {@code POST /v1/stripe/events}: receives Stripe's webhook events. An event only prompts the cluster to fetch the current state from Stripe. Stripe retries any event that does not get a 200, so failures are simply returned to Stripe. */
 record StripeEventApi(
     CallHandler calls, StripeEvents events, String clusterId, HoldQuestions holds) {
   private static final int BYTES_MAX = 512 * 1024;

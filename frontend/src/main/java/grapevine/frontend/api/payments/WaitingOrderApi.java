@@ -22,7 +22,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** What the customer can do while an order waits for its payment. */
+/** The endpoints for an order that is awaiting online payment: the customer can have the payment checked, or switch to paying at the door. */
 final class WaitingOrderApi {
   private static final int CHECKS_MAX = 3;
   private static final long SPAN_MILLIS = 15_000;

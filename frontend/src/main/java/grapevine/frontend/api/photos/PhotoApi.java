@@ -21,10 +21,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Takes photos from restaurants, and serves their sizes to everybody. A photo's address is its
- * hash, so a repeated upload is harmless, and a browser may keep what it has fetched for ever.
- */
+/** Accepts photo uploads from restaurants, and serves each photo publicly in several sizes. A photo's URL contains its hash, so a repeated upload is harmless and browsers may cache the photo indefinitely. */
 public final class PhotoApi {
   private static final int BYTES_MAX = 25 << 20;
   private static final int WAITING_MAX = 16;

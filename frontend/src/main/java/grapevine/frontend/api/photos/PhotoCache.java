@@ -14,10 +14,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Keeps the files of the photos that are shown most. It fetches a missing photo once for all who
- * wait for it, and only a few at a time, because each fetch holds a whole blob. Thread-safe.
- */
+/** Caches the most frequently shown photos. Concurrent requests for a missing photo share one fetch, and only a few fetches run at a time, because each keeps all sizes of a photo in memory. Thread-safe. */
 final class PhotoCache {
   static final int FETCHES_MAX = 6;
   static final int WANTED_MAX = 512;

@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * Bounds the files that a front end holds in memory, and how fast one restaurant can fill the
- * disks. Each front end counts its own uploads. Thread-safe.
- */
+/** Limits the memory that photo uploads use at a front end, and the rate at which one restaurant can upload photos. Each front end counts separately. Thread-safe. */
 final class UploadLimits {
   static final long HELD_BYTES_MAX = 40 << 20;
 

@@ -17,10 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Asks queries whose answers could be better with open data. If data is missing, this requests it
- * from the providers, waits a moment for it, and then answers with what there is. Thread-safe.
- */
+/** Runs queries whose answers depend on external open data, such as the coordinates of a postcode. If that data is missing, this class requests it from the providers, waits briefly, and then answers with the data available. Thread-safe. */
 public final class OpenDataQueries {
   static final long WAIT_MILLIS_MAX = 1_500;
 

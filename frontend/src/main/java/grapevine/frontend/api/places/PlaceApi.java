@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** {@code /v1/postcodes}: looks up a postcode, and completes one as it is typed. */
+/** {@code /v1/postcodes}: looks up a postcode, and autocompletes a partly typed one. */
 public record PlaceApi(CallHandler calls, OpenDataQueries openData) {
   private static final Pattern PREFIX = Pattern.compile("[A-Za-z][A-Za-z0-9 ]{0,7}");
 

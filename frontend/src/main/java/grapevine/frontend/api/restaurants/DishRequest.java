@@ -14,11 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The body of a request that adds or edits a dish. Fields that are left out keep their value. A new
- * dish needs category, name and price.
+ * The body of a request that adds or edits a dish. Omitted fields keep their value. A new dish needs a category, a name and a price.
  *
- * @param allergensStated true together with an empty list says that the dish has none of the
- *     fourteen allergens. Without it, an empty list says nothing
+ * @param allergensStated true with an empty list declares that the dish contains none of the fourteen allergens. Otherwise an empty list means that the allergens are unknown
  */
 public record DishRequest(
     String category,

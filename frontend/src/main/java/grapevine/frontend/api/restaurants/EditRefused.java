@@ -5,7 +5,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.text.TextCleaner;
 import java.util.Optional;
 
-/** Refuses an edit of a restaurant, and names the field that is wrong. */
+/** Builds the error for an invalid change to a restaurant. The error names the invalid field. */
 final class EditRefused {
   private EditRefused() {}
 

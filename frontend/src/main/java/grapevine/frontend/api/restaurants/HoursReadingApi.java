@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code POST /v1/hours/reading}: says how a line of opening hours would be saved. A page asks
- * while somebody types, so a line that cannot be read is an answer, not a refusal.
- */
+/** {@code POST /v1/hours/reading}: parses opening hours typed as free text and shows how they would be saved. The page calls this while the user types, so text that cannot be parsed gets a normal response, not an error status. */
 record HoursReadingApi(CallHandler calls) {
   void addTo(Router router) {
     router.post("/v1/hours/reading", calls.endpoint(HoursReadingApi::answer));
@@ -26,7 +23,7 @@ record HoursReadingApi(CallHandler calls) {
     }
   }
 
-  /** One of the two is null. */
+  /** The result of parsing: either the opening hours or the reason why parsing failed. The other field is null. */
   private record Reading(Map<String, List<List<String>>> hours, String issue) {}
 
   private static CompletableFuture<Reply> answer(ClusterCall call) {

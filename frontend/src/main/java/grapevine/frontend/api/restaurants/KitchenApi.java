@@ -25,11 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * A restaurant's dishes, hours, pause and delivery terms, for its people and for operators. The
- * first query of each request also checks the caller's rights. Each {@code PUT} replaces one
- * setting, so the idempotency key is optional. The reply shows the setting after the change.
- */
+/** Lets a restaurant's staff and operators manage its dishes, opening hours, pause and delivery terms. The first query of each request also checks the caller's permissions. Each {@code PUT} replaces one setting, so the idempotency key is optional. The response shows the setting after the change. */
 record KitchenApi(CallHandler calls) {
   private static final String ITEMS = "/v1/restaurants/{id}/menu/items";
   private static final String ITEM = ITEMS + "/{itemId}";

@@ -145,7 +145,7 @@ public final class KitchenRequest {
     }
   }
 
-  /** Null ends the pause; the field is required. */
+  /** The body of a request to pause ordering. The field is required; null ends the pause. */
   record Pause(@JsonProperty(required = true) String until) {
     Long untilMillis(OpeningHours hours, long nowMillis) {
       return KitchenRequest.untilMillis(until, hours, nowMillis);

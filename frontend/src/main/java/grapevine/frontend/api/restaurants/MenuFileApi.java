@@ -29,10 +29,7 @@ import grapevine.ordering.restaurants.RestaurantEdit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Reads a restaurant's menu out of a file, and writes it into one. An import is a single update, so
- * everybody sees all of it or nothing, and a retry does it once.
- */
+/** Imports a restaurant's menu from a file, and exports it to a file. An import is a single update, so readers see all of it or none of it, and a retry does not apply it twice. */
 final class MenuFileApi {
   private static final String MENU = "/v1/restaurants/{id}/menu";
 
@@ -70,7 +67,7 @@ final class MenuFileApi {
       List<SkippedRow> left,
       ImportReport reading) {}
 
-  /** How the file is to be imported. */
+  /** The options of a menu import. */
   private record Wanted(PriceUnit prices, boolean replaces, ImportOverrides corrections) {
     /** Without corrections it is the text of earlier releases, so a retry may reach either. */
     String asText() {

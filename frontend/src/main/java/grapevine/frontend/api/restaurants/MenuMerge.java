@@ -23,11 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Puts the dishes of a file into a restaurant's menu. A dish of the same heading and name stays the
- * same dish with the same id. The file's headings and dishes get its order, and all others keep
- * their places.
- */
+/** Merges the dishes from an imported file into a restaurant's menu. A dish with the same heading and name keeps its id. Headings and dishes that appear in the file are put in the file's order; all others keep their positions. */
 final class MenuMerge {
   private static final String NO_HEADING = "Menu";
 

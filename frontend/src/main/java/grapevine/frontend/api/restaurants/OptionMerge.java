@@ -16,11 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Puts the options of a dish in a file onto those that the dish has. Options and choices of the
- * same name keep their ids, which baskets and past orders refer to. A file of our own says
- * everything. Any other leaves what it cannot say as it is.
- */
+/** Merges a dish's options from an imported file into its existing options. Options and choices with the same name keep their ids, which baskets and past orders refer to. A file exported by Grapevine replaces every field; other formats leave unchanged the fields that they cannot express. */
 final class OptionMerge {
   private final boolean isOurs;
   private final List<Menu.Option> unnamed;

@@ -27,10 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/**
- * Opens restaurants, and shows and changes what they say of themselves. An account of the role
- * RESTAURANT opens its own. Operators open them for others, and assign the owner later.
- */
+/** Creates restaurants, and shows and edits their public profiles. An account with the role RESTAURANT creates its own restaurant. Operators can create one on somebody's behalf and assign the owner later. */
 record ProfileApi(
     CallHandler calls,
     OperatorRights operators,

@@ -12,11 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The body of a request that opens a restaurant or changes its profile. Fields that are left out
- * keep their value, and empty texts remove it. A new restaurant needs a name and a place: its
- * postcode, or latitude and longitude.
- */
+/** The body of a request that creates a restaurant or edits its profile. Omitted fields keep their value, and an empty string clears a field. A new restaurant needs a name and a location: a postcode, or latitude and longitude. */
 public record ProfileRequest(
     String name,
     List<String> cuisines,

@@ -24,10 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * {@code /v1/restaurants}: the search around a postcode, one restaurant, and its menu. "Open now"
- * uses this front end's clock.
- */
+/** {@code /v1/restaurants}: searches for restaurants near a postcode, and returns one restaurant or its menu. "Open now" is evaluated with this front end's clock. */
 record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
   private static final WrappedBody PAGE = new WrappedBody(RestaurantQuery.FoundRestaurants.class);
   private static final WrappedBody MENU = new WrappedBody(RestaurantQuery.FoundMenu.class);
@@ -69,7 +66,7 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
         call -> call.show(query, found -> Shown.of(found, calls.isPlayground(), query.atMillis())));
   }
 
-  /** A restaurant with its hours and its ways of payment, which lists leave out. */
+  /** A restaurant with its opening hours and payment methods, which search results omit. */
   record Shown(
       @JsonUnwrapped RestaurantSummary restaurant,
       @JsonInclude(JsonInclude.Include.NON_NULL) Opening opening,

@@ -8,7 +8,7 @@ import grapevine.frontend.http.Router;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Adds the routes of restaurants, their menus and their settings. */
+/** Registers the routes for restaurants, their menus and their settings. */
 public final class RestaurantRoutes {
   private RestaurantRoutes() {}
 

@@ -27,7 +27,7 @@ record StockApi(CallHandler calls, OperatorRights operators) {
         "/v1/restaurants/{id}/menu/items/{itemId}/stock", calls.firstRepeatableWrite(this::set));
   }
 
-  /** Null means unlimited; the field is required. */
+  /** The number of portions left of a dish. The field is required; null means unlimited. */
   record StockRequest(@JsonProperty(required = true) Integer portions) {
     StockRequest {
       if (portions != null) {

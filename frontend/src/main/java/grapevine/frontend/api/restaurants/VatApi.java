@@ -18,7 +18,7 @@ import grapevine.ordering.restaurants.Vat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What a restaurant states about VAT. It is a causal update, so it works without a majority. */
+/** Shows and edits a restaurant's VAT settings. An edit is a causal update, so it works even when most replica managers are unreachable. */
 record VatApi(CallHandler calls) {
   private static final String VAT = "/v1/restaurants/{id}/vat";
 

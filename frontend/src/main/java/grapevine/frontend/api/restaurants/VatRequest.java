@@ -15,10 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The body of a change of VAT. Fields that are left out keep their value, and empty texts remove
- * it.
+ * The body of a request that edits VAT settings. Omitted fields keep their value, and an empty string clears a field.
  *
- * @param rates they are applied in their order, so that a later one can make an exception
+ * @param rates applied in order, so that a later rate can override an earlier one
  */
 record VatRequest(String number, String name, String address, List<Rate> rates) {
   VatRequest {

@@ -29,10 +29,7 @@ import grapevine.ordering.reviews.WriteReview;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Reviews, and the answers of restaurants. An order has one review and one answer, which later ones
- * replace, so the idempotency key is optional.
- */
+/** Handles customers' reviews and restaurants' replies. An order has at most one review and one reply, and a new one replaces the old, so the idempotency key is optional. */
 public record ReviewApi(CallHandler calls) {
   public void addTo(Router router) {
     router
@@ -41,7 +38,7 @@ public record ReviewApi(CallHandler calls) {
         .get("/v1/restaurants/{id}/reviews", this::list, "limit", "cursor");
   }
 
-  /** The text is optional. */
+  /** A customer's review of an order. The text is optional. */
   record ReviewRequest(int stars, String text) {
     ReviewRequest {
       Bounds.number("stars", stars, 1, Bounds.STARS);
@@ -49,7 +46,7 @@ public record ReviewApi(CallHandler calls) {
     }
   }
 
-  /** Null or nothing but spaces takes the answer back; the field is required. */
+  /** A restaurant's reply to a review. The field is required; null or a blank text removes the reply. */
   record AnswerRequest(@JsonProperty(required = true) String text) {
     AnswerRequest {
       text =

@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * A restaurant's orders as a CSV file, one line for each. Programs read it, so new columns go at
- * the end.
- */
+/** Writes a restaurant's orders as a CSV file, one line per order. Other programs parse the file, so new columns must be added at the end. */
 final class OrdersFile {
   private static final List<String> HEADINGS =
       List.of(

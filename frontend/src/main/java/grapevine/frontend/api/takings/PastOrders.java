@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads a restaurant's orders, newest first, from any day on, page after page. */
+/** Reads a restaurant's orders page by page, newest first, starting at a given day. */
 record PastOrders(ClusterCall call, String restaurantId) {
-  /** Takes orders until it has enough. */
+  /** Consumes orders one by one until it needs no more. */
   interface Reader {
     /** Returns whether it wants another page. */
     boolean take(OrderPage page, int durability);

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What people look up afterwards: past orders, takings, both as files, and receipts. */
+/** The reporting endpoints: searching and exporting past orders, sales totals (takings), and receipts. */
 public record TakingsApi(CallHandler calls) {
   static final int DAYS_MAX = 366;
 
@@ -54,7 +54,7 @@ public record TakingsApi(CallHandler calls) {
         .thenCompose(ready -> call.show(query, GetReceipt.FoundReceipt::receipt));
   }
 
-  /** The days that are asked for, both included. */
+  /** The requested date range, including its first and last day. */
   private record Days(BusinessDay from, BusinessDay to) {
     int count() {
       return (int) (to.date().toEpochDay() - from.date().toEpochDay()) + 1;

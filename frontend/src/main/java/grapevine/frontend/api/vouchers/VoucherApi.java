@@ -28,9 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Issues, lists and ends vouchers: operators those for all restaurants, and a restaurant its own.
- */
+/** Issues, lists and ends discount vouchers. Operators manage the vouchers that are valid at all restaurants, and each restaurant manages its own. */
 public record VoucherApi(CallHandler calls, OperatorRights operators) {
   private static final String OWN = "/v1/restaurants/{id}/vouchers";
 
@@ -43,7 +41,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
         .get(OWN, calls.endpoint(this::own), "limit", "cursor");
   }
 
-  /** Also the reply, in which the code has its normal spelling. */
+  /** The body of a request that issues a voucher. It is also the response, in which the code is normalised. */
   record VoucherRequest(
       String code,
       long discountPence,

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/address-exceptions}: where webhooks may go although it is not public https. */
+/** {@code /v1/address-exceptions}: the allowlist of destinations that webhooks may call even though they are not public HTTPS addresses. */
 record AddressExceptionApi(CallHandler calls, OperatorRights operators) {
   private static final String PATH = "/v1/address-exceptions";
 

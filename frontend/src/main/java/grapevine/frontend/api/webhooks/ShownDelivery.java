@@ -8,10 +8,10 @@ import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.WebhookEvent;
 
 /**
- * One event on its way to one webhook, as clients get it.
+ * The delivery of one event to one webhook, as the API returns it.
  *
- * @param orderId null for a test, and so is the order's number
- * @param nextTryAt null unless it waits
+ * @param orderId null for a test event, as is the order's number
+ * @param nextTryAt null unless the delivery is waiting for its next attempt
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ShownDelivery(

@@ -33,9 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/**
- * {@code /v1/webhooks}: an owner's for a restaurant, and operators' for any or for all restaurants.
- */
+/** {@code /v1/webhooks}: manages webhooks. An owner can register them for their restaurant, and an operator for any one restaurant or for all. */
 public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSecrets secrets) {
   private static final String ONE = "/v1/webhooks/{id}";
   private static final Pattern ID = Pattern.compile("[a-z]{2,3}_[a-z2-7]{26}");

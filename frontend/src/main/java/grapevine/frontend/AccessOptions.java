@@ -1,7 +1,7 @@
 package grapevine.frontend;
 
 import grapevine.common.net.AddressRange;
-import grapevine.frontend.http.Access;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.frontend.tls.CertificateRefused;
 import grapevine.frontend.tls.ServedCertificate;
 import grapevine.stripe.StripeEvents;
@@ -58,7 +58,7 @@ final class AccessOptions {
   /**
    * @throws IllegalArgumentException with a message for people
    */
-  Access access() {
+  AccessSettings access() {
     if ((certificate == null) != (key == null)) {
       throw new IllegalArgumentException(
           "--tls-certificate and --tls-key need each other; both may name the same file");
@@ -74,11 +74,11 @@ final class AccessOptions {
     StripeEvents events =
         stripeSecrets == null ? StripeEvents.NONE : StripeEvents.read(stripeSecrets);
     if (certificate == null) {
-      return new Access(Optional.empty(), ranges, isPlayground, events);
+      return new AccessSettings(Optional.empty(), ranges, isPlayground, events);
     }
     try {
       ServedCertificate served = ServedCertificate.read(certificate, key);
-      return new Access(Optional.of(served), ranges, isPlayground, events);
+      return new AccessSettings(Optional.of(served), ranges, isPlayground, events);
     } catch (CertificateRefused e) {
       throw new IllegalArgumentException("--tls-certificate: " + e.getMessage(), e);
     }

@@ -6,8 +6,8 @@ import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.frontend.cluster.LinkedReplicas;
-import grapevine.frontend.http.Access;
+import grapevine.frontend.cluster.NetworkReplicaLinks;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public final class FrontEndMain extends ServerCommand {
     FrontEndProcess.Identity identity = identity();
     Map<String, HostPort> addresses = addresses();
     ClusterKey key = readKey();
-    Access access = checked(accessOptions::access);
+    AccessSettings access = checked(accessOptions::access);
     List<String> names = List.copyOf(addresses.keySet());
     FrontEndSettings settings = FrontEndSettings.standard(names, fanOut);
     FrontEndProcess process;
@@ -105,7 +105,7 @@ public final class FrontEndMain extends ServerCommand {
               identity,
               access,
               settings,
-              new LinkedReplicas(identity.name(), addresses, key),
+              new NetworkReplicaLinks(identity.name(), addresses, key),
               key,
               new ThreadScheduler(name));
     } catch (Exception e) {

@@ -4,12 +4,12 @@ import grapevine.common.HostPort;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.Scheduler;
-import grapevine.frontend.api.cluster.ClusterFeed;
+import grapevine.frontend.api.cluster.LiveViewFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.PhotoStore;
-import grapevine.frontend.cluster.ReplicaCluster;
-import grapevine.frontend.http.Access;
-import grapevine.frontend.http.Admission;
+import grapevine.frontend.cluster.ReplicaLinks;
+import grapevine.frontend.http.AccessSettings;
+import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.ApiServer;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.metrics.FrontEndMetrics;
@@ -29,18 +29,18 @@ public final class FrontEndProcess {
   private final ApiServer server;
   private final FrontEndLoop loop;
   private final LiveStreams streams;
-  private final ClusterFeed feed;
+  private final LiveViewFeed feed;
   private final PhotoStore photos;
   private final ClusterKey key;
-  private final Access access;
+  private final AccessSettings access;
   private final Scheduler scheduler;
   private final String url;
 
   private FrontEndProcess(
       Identity identity,
-      Access access,
+      AccessSettings access,
       FrontEndSettings settings,
-      ReplicaCluster cluster,
+      ReplicaLinks cluster,
       ClusterKey key,
       Scheduler scheduler,
       Function<ApiServer, Executor> replies)
@@ -61,7 +61,7 @@ public final class FrontEndProcess {
     streams = PublicApi.streams(loop, key, scheduler);
     photos = cluster.newPhotoStore(loop::view);
     feed =
-        new ClusterFeed(
+        new LiveViewFeed(
             loop, identity.name, cluster::url, cluster.newPort(), access.isPlayground(), scheduler);
   }
 
@@ -79,9 +79,9 @@ public final class FrontEndProcess {
    */
   public static FrontEndProcess start(
       Identity identity,
-      Access access,
+      AccessSettings access,
       FrontEndSettings settings,
-      ReplicaCluster cluster,
+      ReplicaLinks cluster,
       ClusterKey key,
       Scheduler scheduler)
       throws Exception {
@@ -94,9 +94,9 @@ public final class FrontEndProcess {
    */
   public static FrontEndProcess start(
       Identity identity,
-      Access access,
+      AccessSettings access,
       FrontEndSettings settings,
-      ReplicaCluster cluster,
+      ReplicaLinks cluster,
       ClusterKey key,
       Scheduler scheduler,
       Function<ApiServer, Executor> replies)
@@ -110,7 +110,7 @@ public final class FrontEndProcess {
   private void run() throws Exception {
     loop.observe(streams);
     loop.start();
-    Admission admission = new Admission(scheduler.clock());
+    AdmissionControl admission = new AdmissionControl(scheduler.clock());
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(

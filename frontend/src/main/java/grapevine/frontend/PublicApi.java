@@ -10,17 +10,17 @@ import grapevine.frontend.api.Authenticator;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CausalTokens;
 import grapevine.frontend.api.ContractApi;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.SessionChecks;
 import grapevine.frontend.api.WebPages;
 import grapevine.frontend.api.accounts.AccountRoutes;
 import grapevine.frontend.api.accounts.PasswordCheck;
-import grapevine.frontend.api.cluster.ClusterFeed;
+import grapevine.frontend.api.cluster.LiveViewFeed;
 import grapevine.frontend.api.cluster.ClusterRoutes;
 import grapevine.frontend.api.cluster.MetricsApi;
-import grapevine.frontend.api.contacts.AddressApi;
+import grapevine.frontend.api.contacts.SavedAddressApi;
 import grapevine.frontend.api.contacts.PushKeyApi;
-import grapevine.frontend.api.contacts.SubscriptionApi;
+import grapevine.frontend.api.contacts.PushSubscriptionApi;
 import grapevine.frontend.api.deliveries.DeliveryApi;
 import grapevine.frontend.api.erasure.ErasureApi;
 import grapevine.frontend.api.erasure.PersonalDataApi;
@@ -28,7 +28,7 @@ import grapevine.frontend.api.erasure.PrivacyApi;
 import grapevine.frontend.api.events.WatchApi;
 import grapevine.frontend.api.mail.MailRoutes;
 import grapevine.frontend.api.messages.MessageRoutes;
-import grapevine.frontend.api.office.OfficeApi;
+import grapevine.frontend.api.office.BackOfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
 import grapevine.frontend.api.payments.PaymentRoutes;
 import grapevine.frontend.api.photos.PhotoApi;
@@ -46,8 +46,8 @@ import grapevine.frontend.api.vouchers.VoucherApi;
 import grapevine.frontend.api.webhooks.WebhookApi;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.PhotoStore;
-import grapevine.frontend.http.Access;
-import grapevine.frontend.http.Admission;
+import grapevine.frontend.http.AccessSettings;
+import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.http.Router;
 import grapevine.frontend.metrics.FrontEndMetrics;
@@ -75,12 +75,12 @@ final class PublicApi {
       FrontEndLoop loop,
       FrontEndMetrics metrics,
       RequestMetrics requests,
-      Admission admission,
+      AdmissionControl admission,
       LiveStreams streams,
-      ClusterFeed feed,
+      LiveViewFeed feed,
       PhotoStore photos,
       ClusterKey key,
-      Access access) {
+      AccessSettings access) {
     LongSupplier nowMillis = loop.clock()::millis;
     SessionSigner signer = new SessionSigner(key);
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
@@ -95,7 +95,7 @@ final class PublicApi {
             admission,
             streams.orders(),
             access.isPlayground());
-    OperatorRights operators = new OperatorRights(key);
+    OperatorPermissions operators = new OperatorPermissions(key);
     Router router = new Router(requests);
     OpenDataQueries openData = new OpenDataQueries(loop.clock());
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
@@ -116,10 +116,10 @@ final class PublicApi {
     new PhotoApi(calls, photos, admission).addTo(router);
     new ReviewApi(calls).addTo(router);
     new VoucherApi(calls, operators).addTo(router);
-    new AddressApi(calls).addTo(router);
-    new SubscriptionApi(calls, deliveries).addTo(router);
+    new SavedAddressApi(calls).addTo(router);
+    new PushSubscriptionApi(calls, deliveries).addTo(router);
     new TakingsApi(calls).addTo(router);
-    new OfficeApi(calls, operators).addTo(router);
+    new BackOfficeApi(calls, operators).addTo(router);
     new WebhookApi(calls, operators, new WebhookSecrets(key)).addTo(router);
     new PushKeyApi(new VapidKey(key)).addTo(router);
     new MetricsApi(loop, metrics, key).addTo(router);

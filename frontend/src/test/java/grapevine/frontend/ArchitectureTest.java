@@ -108,8 +108,8 @@ class ArchitectureTest {
                 "FrontEndMain",
                 "WarmUp",
                 "ServedCertificate",
-                "LinkedReplicas",
-                "ReplicaPort",
+                "NetworkReplicaLinks",
+                "ReplicaHttpClient",
                 "WorkerPool"))
         .should()
         .accessTargetWhere(

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.common.photo.PhotoBlob;
-import grapevine.frontend.photo.PhotoMaker;
+import grapevine.frontend.photo.PhotoConverter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -86,7 +86,7 @@ class PhotoUploadsTest {
         reply(
             exchange,
             200,
-            "{\"picture\":\"/photos/" + PhotoBlob.hash(PhotoMaker.blobOf(body)) + "\"}");
+            "{\"picture\":\"/photos/" + PhotoBlob.hash(PhotoConverter.blobOf(body)) + "\"}");
       }
     }
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.HostPort;
 import grapevine.common.link.LinkMessage;
-import grapevine.frontend.cluster.LinkedReplicas;
-import grapevine.frontend.cluster.ReplicaCluster;
+import grapevine.frontend.cluster.NetworkReplicaLinks;
+import grapevine.frontend.cluster.ReplicaLinks;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ class LinkedReplicasTest {
   void the_old_link_of_a_moved_replica_manager_closes_before_the_new_one_opens() throws Exception {
     Events events = new Events();
     try (RunningCluster cluster = new RunningCluster(folder, 2, 0);
-        LinkedReplicas links = new LinkedReplicas("fe1", Map.of(), RunningCluster.KEY)) {
+        NetworkReplicaLinks links = new NetworkReplicaLinks("fe1", Map.of(), RunningCluster.KEY)) {
       links.start(events);
       links.follow(Map.of("rm4", addressOf(cluster.replica("rm1"))));
       assertThat(events.next()).isEqualTo("rm4 opened");
@@ -42,7 +42,7 @@ class LinkedReplicasTest {
     return new HostPort(parsed.getHost(), parsed.getPort());
   }
 
-  private static final class Events implements ReplicaCluster.Listener {
+  private static final class Events implements ReplicaLinks.Listener {
     private final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 
     String next() throws InterruptedException {

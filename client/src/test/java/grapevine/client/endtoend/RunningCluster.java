@@ -14,8 +14,8 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.ThreadScheduler;
 import grapevine.frontend.FrontEndProcess;
-import grapevine.frontend.cluster.LinkedReplicas;
-import grapevine.frontend.http.Access;
+import grapevine.frontend.cluster.NetworkReplicaLinks;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.protocol.FrontEndSettings;
@@ -392,9 +392,9 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     FrontEndProcess frontEnd =
         FrontEndProcess.start(
             new FrontEndProcess.Identity("fe9", new HostPort("127.0.0.1", 0), Optional.empty()),
-            Access.PLAIN,
+            AccessSettings.PLAIN,
             LongTimeouts.frontEnd(List.of(asName), FAN_OUT),
-            new LinkedReplicas("fe9", known, key, limit -> LongTimeouts.CALL_MAX),
+            new NetworkReplicaLinks("fe9", known, key, limit -> LongTimeouts.CALL_MAX),
             key,
             new ThreadScheduler("fe9"));
     frontEnds.add(frontEnd);
@@ -481,13 +481,13 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     int fanOut = Math.min(FAN_OUT, names.size());
     return FrontEndProcess.start(
         new FrontEndProcess.Identity(name, new HostPort("127.0.0.1", 0), Optional.empty()),
-        new Access(
+        new AccessSettings(
             Optional.empty(),
             proxies,
             isPlayground,
             stripe == null ? StripeEvents.NONE : new StripeEvents(List.of(stripe.webhookSecret()))),
         isPlayground ? FrontEndSettings.standard(names, fanOut) : LongTimeouts.frontEnd(names, fanOut),
-        new LinkedReplicas(name, addresses, own, limit -> LongTimeouts.CALL_MAX),
+        new NetworkReplicaLinks(name, addresses, own, limit -> LongTimeouts.CALL_MAX),
         own,
         new FastForwardScheduler(name, () -> frontEndsLead, checksStreams));
   }

@@ -80,7 +80,7 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
 
   /**
    * Lets a browser keep its guest both in its storage and in the cookie, and get either from the
-   * other. Other sites cannot read the reply ({@code CrossOrigin}). A guest who is the account that
+   * other. Other sites cannot read the reply ({@code CorsPolicy}). A guest who is the account that
    * is logged in gets no cookie, because it would outlive the logout.
    */
   Reply renew(Reply reply, ApiRequest request) {

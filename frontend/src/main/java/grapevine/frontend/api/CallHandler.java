@@ -3,10 +3,10 @@ package grapevine.frontend.api;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.cluster.FrontEndLoop;
-import grapevine.frontend.http.Admission;
+import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Endpoint;
-import grapevine.frontend.http.Failures;
+import grapevine.frontend.http.ExceptionMapper;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.watch.WatchedOrders;
@@ -23,7 +23,7 @@ public final class CallHandler {
   private final Authenticator authenticator;
   private final SessionChecks sessions;
   private final CausalTokens tokens;
-  private final Admission admission;
+  private final AdmissionControl admission;
   private final WatchedOrders watched;
   private final boolean isPlayground;
   private final LongAccumulator forcedSeen = new LongAccumulator(Math::max, 0);
@@ -33,7 +33,7 @@ public final class CallHandler {
       Authenticator authenticator,
       SessionChecks sessions,
       CausalTokens tokens,
-      Admission admission,
+      AdmissionControl admission,
       WatchedOrders watched,
       boolean isPlayground) {
     this.loop = loop;
@@ -121,7 +121,7 @@ public final class CallHandler {
   public Endpoint anybody(Work work) {
     return request ->
         begin(() -> answer(request, work))
-            .exceptionally(failure -> Failures.toProblem(failure).toReply(request.path()))
+            .exceptionally(failure -> ExceptionMapper.toProblem(failure).toReply(request.path()))
             .thenCompose(
                 reply ->
                     reply.status() == ProblemCode.SESSION_INVALID.status()
@@ -186,7 +186,7 @@ public final class CallHandler {
     }
     return begin(() -> work.on(call))
         .whenComplete((reply, failure) -> admission.leaveCustomer(customer.id()))
-        .exceptionally(failure -> Failures.toProblem(failure).toReply(request.path()))
+        .exceptionally(failure -> ExceptionMapper.toProblem(failure).toReply(request.path()))
         .thenApply(reply -> close(call, reply));
   }
 

@@ -36,8 +36,8 @@ final class CallTraces {
     Map<String, Object> trace = new LinkedHashMap<>();
     trace.put("asked", asked);
     trace.put("answered", answered);
-    trace.put("before", TimestampNames.of(steps.get(0).before()));
-    trace.put("after", TimestampNames.of(steps.get(steps.size() - 1).after()));
+    trace.put("before", TimestampsByMemberName.of(steps.get(0).before()));
+    trace.put("after", TimestampsByMemberName.of(steps.get(steps.size() - 1).after()));
     trace.put("waitedMillis", ticks * FrontEndLoop.TICK_MILLIS);
     return Json.text(trace);
   }

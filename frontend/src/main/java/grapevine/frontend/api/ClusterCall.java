@@ -142,7 +142,7 @@ public final class ClusterCall {
     return this;
   }
 
-  /** Whether {@link OperatorRights} has found the cluster's credential in the request. */
+  /** Whether {@link OperatorPermissions} has found the cluster's credential in the request. */
   boolean hasShownCredential() {
     return hasShownCredential;
   }
@@ -219,7 +219,7 @@ public final class ClusterCall {
    * @param otherwise makes the body from any other answer, or refuses
    */
   public CompletableFuture<byte[]> askUnread(
-      Query<?> query, WrappedBody wrapped, Function<Seen<Answer>, CompletableFuture<?>> otherwise) {
+      Query<?> query, AnswerUnwrapper wrapped, Function<Seen<Answer>, CompletableFuture<?>> otherwise) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenCompose(
             completion -> {
@@ -294,7 +294,7 @@ public final class ClusterCall {
             callId.toCallId(),
             token.orElse(Token.EMPTY),
             requestHash.low(),
-            Payload.of(Json.bytes(SpecialRights.recorded(this, callId, operation))))
+            Payload.of(Json.bytes(PrivilegedActionAuditor.recorded(this, callId, operation))))
         .thenApply(completion -> written(operation, ruled(completion)));
   }
 

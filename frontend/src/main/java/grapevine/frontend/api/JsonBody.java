@@ -25,9 +25,9 @@ public final class JsonBody {
       throw ProblemCode.UNSUPPORTED_MEDIA_TYPE.refused();
     }
     byte[] body = request.body();
-    if (!CleanJson.isPlainAscii(body)) {
+    if (!JsonSanitizer.isPlainAscii(body)) {
       requireUtf8(body);
-      body = CleanJson.copy(body);
+      body = JsonSanitizer.copy(body);
     }
     return Json.read(body, type);
   }

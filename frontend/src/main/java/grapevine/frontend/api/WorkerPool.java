@@ -1,6 +1,6 @@
 package grapevine.frontend.api;
 
-import grapevine.frontend.http.Admission;
+import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.ProblemCode;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ public final class WorkerPool {
 
   /** One thread, which pauses after each piece of work if other requests are under way. */
   public static WorkerPool givingWay(
-      String name, int waitingMax, LongSupplier nanos, Admission others) {
+      String name, int waitingMax, LongSupplier nanos, AdmissionControl others) {
     return new WorkerPool(
         name, 1, waitingMax, nanos, () -> others.underWay() > 0, WorkerPool::sleep);
   }

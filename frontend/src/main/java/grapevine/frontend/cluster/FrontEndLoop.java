@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The front end's event loop, which feeds inputs to the gossip protocol one at a time. Callers submit a call and get a future, which is completed on the executor, never inside the loop. The input queue is bounded. When it is full, new calls are rejected immediately and network links block, so that their senders slow down or drop messages, which the protocol tolerates. */
-public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseable {
+public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable {
   public static final int TICK_MILLIS = 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(FrontEndLoop.class);
@@ -52,7 +52,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
 
   private final String name;
   private final String url;
-  private final ReplicaCluster cluster;
+  private final ReplicaLinks cluster;
   private final FrontEndMetrics metrics;
   private final CombiningLoop turns;
   private final HostClock clock;
@@ -66,8 +66,8 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private final Map<Long, OpenCall> calls = new HashMap<>();
   private final FrontEndDirectory sightings;
   private final ReleaseDirectory releases = new ReleaseDirectory();
-  private final FollowedMembers members;
-  private final Completions completions;
+  private final MembershipTracker members;
+  private final CompletionBatcher completions;
   private final SendQueue outgoing;
   private int openUpdates;
 
@@ -88,7 +88,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
       String name,
       String url,
       FrontEndSettings settings,
-      ReplicaCluster cluster,
+      ReplicaLinks cluster,
       Executor executor,
       FrontEndMetrics metrics,
       Scheduler scheduler) {
@@ -98,10 +98,10 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     this.webOrigins = new KnownOrigins(clock::nanos);
     this.name = name;
     this.url = url;
-    this.members = new FollowedMembers(name, cluster, settings.replicas());
+    this.members = new MembershipTracker(name, cluster, settings.replicas());
     this.cluster = cluster;
     this.outgoing = new SendQueue(cluster::send);
-    this.completions = new Completions(executor);
+    this.completions = new CompletionBatcher(executor);
     this.metrics = metrics;
     this.core = new FrontEnd(settings);
     this.sightings = new FrontEndDirectory(webOrigins);

@@ -14,10 +14,10 @@ import org.eclipse.jetty.util.URIUtil;
 /** Connects the API to Jetty: finds the route, reads the body, applies admission control and sends the response. It converts every exception from an endpoint into a JSON error response. */
 final class ApiHandler extends Handler.Abstract.NonBlocking {
   private final Router router;
-  private final Admission admission;
-  private final CrossOrigin crossOrigin;
+  private final AdmissionControl admission;
+  private final CorsPolicy crossOrigin;
 
-  ApiHandler(Router router, Admission admission, CrossOrigin crossOrigin) {
+  ApiHandler(Router router, AdmissionControl admission, CorsPolicy crossOrigin) {
     this.router = router;
     this.admission = admission;
     this.crossOrigin = crossOrigin;
@@ -27,17 +27,17 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
   public boolean handle(Request request, Response response, Callback callback) {
     long arrivedNanos = admission.nanos();
     RequestMetrics.Route meters = router.unmatched();
-    CrossOrigin.Asker asker = crossOrigin.asker(request);
+    CorsPolicy.Asker asker = crossOrigin.asker(request);
     CompletableFuture<Reply> answered;
-    Optional<Upload> upload = Optional.empty();
+    Optional<DeferredUpload> upload = Optional.empty();
     try {
       if (asker.isPreflight()) {
-        answered = CompletableFuture.completedFuture(CrossOrigin.allowed());
+        answered = CompletableFuture.completedFuture(CorsPolicy.allowed());
       } else {
         Router.Match match = router.match(request.getMethod(), segments(request));
         meters = match.meters();
         if (match.bodyBytesMax() == Router.UPLOAD) {
-          upload = Optional.of(new Upload(request));
+          upload = Optional.of(new DeferredUpload(request));
         }
         answered = answer(request, match, upload);
       }
@@ -45,11 +45,11 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
       answered = CompletableFuture.failedFuture(e);
     }
     RequestMetrics.Route matched = meters;
-    Optional<Upload> unread = upload;
+    Optional<DeferredUpload> unread = upload;
     String path = request.getHttpURI().getPath();
     var unused =
         answered
-            .exceptionally(failure -> Failures.toProblem(failure).toReply(path))
+            .exceptionally(failure -> ExceptionMapper.toProblem(failure).toReply(path))
             .thenAccept(
                 reply -> {
                   matched.answered(reply, admission.nanos() - arrivedNanos);
@@ -68,12 +68,12 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
   }
 
   private CompletableFuture<Reply> answer(
-      Request request, Router.Match match, Optional<Upload> upload) {
+      Request request, Router.Match match, Optional<DeferredUpload> upload) {
     Function<byte[], CompletableFuture<Reply>> withBody =
         body ->
             admit(
                 match,
-                new ApiRequest(request, match.captures(), body, upload, new Permit(admission)));
+                new ApiRequest(request, match.captures(), body, upload, new AdmissionPermit(admission)));
     if (match.bodyBytesMax() == 0 || upload.isPresent()) {
       return withBody.apply(new byte[0]);
     }

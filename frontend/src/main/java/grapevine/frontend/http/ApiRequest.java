@@ -24,11 +24,11 @@ public final class ApiRequest {
   private final Caller caller;
   private final HttpURI uri;
   private final byte[] body;
-  private final Optional<Upload> upload;
-  private final Permit place;
+  private final Optional<DeferredUpload> upload;
+  private final AdmissionPermit place;
 
   ApiRequest(
-      Request request, List<String> captures, byte[] body, Optional<Upload> upload, Permit place) {
+      Request request, List<String> captures, byte[] body, Optional<DeferredUpload> upload, AdmissionPermit place) {
     this.captures = List.copyOf(captures);
     this.headers = request.getHeaders().asImmutable();
     this.cookies =
@@ -41,7 +41,7 @@ public final class ApiRequest {
     this.place = place;
   }
 
-  Permit place() {
+  AdmissionPermit place() {
     return place;
   }
 
@@ -91,7 +91,7 @@ public final class ApiRequest {
   private static boolean isNear(String host) {
     return host.equals("localhost")
         || AddressRange.address(host.replaceAll("^\\[|\\]$", ""))
-            .filter(Callers::isNear)
+            .filter(CallerResolver::isNear)
             .isPresent();
   }
 

@@ -37,19 +37,19 @@ public final class ApiServer {
   private final QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX, THREADS_MIN);
   private final TrampolineExecutor executor = new TrampolineExecutor(threads);
   private final Server server = new Server(threads);
-  private final Access access;
+  private final AccessSettings access;
   private final RequestMetrics requests;
   private final ServerConnector connector;
 
-  public ApiServer(String host, int port, Access access, RequestMetrics requests) {
+  public ApiServer(String host, int port, AccessSettings access, RequestMetrics requests) {
     this.access = access;
     this.requests = requests;
     threads.setName("http");
     ConnectionFactory[] protocols =
         access
             .certificate()
-            .map(Protocols::withTls)
-            .orElseGet(() -> new ConnectionFactory[] {Protocols.plain()});
+            .map(HttpProtocols::withTls)
+            .orElseGet(() -> new ConnectionFactory[] {HttpProtocols.plain()});
     connector = new ServerConnector(server, executor, null, null, ACCEPTORS, SELECTORS, protocols);
     connector.setHost(host);
     connector.setPort(port);
@@ -57,10 +57,10 @@ public final class ApiServer {
     connector.setAcceptQueueSize(ACCEPT_QUEUE);
     connector.setShutdownIdleTimeout(STOP_IDLE_MILLIS_MAX);
     server.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, connector));
-    OpenStreams streams = new OpenStreams();
+    StreamingConnections streams = new StreamingConnections();
     connector.addBean(streams);
-    SlowClients slowClients = new SlowClients(connector, streams);
-    connector.addBean(new PeriodicTask(connector, SlowClients.CHECK_SECONDS, slowClients::check));
+    SlowClientGuard slowClients = new SlowClientGuard(connector, streams);
+    connector.addBean(new PeriodicTask(connector, SlowClientGuard.CHECK_SECONDS, slowClients::check));
     access
         .certificate()
         .map(served -> new PeriodicTask(connector, CERTIFICATE_CHECK_SECONDS, served::check))
@@ -90,16 +90,16 @@ public final class ApiServer {
    * @param isFrontEnd whether an origin belongs to a front end of the same cluster
    */
   public void start(
-      Router router, Admission admission, Predicate<String> isFrontEnd, HostClock clock)
+      Router router, AdmissionControl admission, Predicate<String> isFrontEnd, HostClock clock)
       throws Exception {
-    CrossOrigin crossOrigin = new CrossOrigin(isFrontEnd);
+    CorsPolicy crossOrigin = new CorsPolicy(isFrontEnd);
     GracefulHandler graceful =
         new GracefulHandler(
             new CallerFilter(
                 new ApiHandler(router, admission, crossOrigin),
-                new Callers(access.proxies()),
+                new CallerResolver(access.proxies()),
                 access.certificate().isPresent(),
-                new AddressLimits(clock::nanos),
+                new IpRateLimits(clock::nanos),
                 crossOrigin,
                 requests,
                 clock));
@@ -107,7 +107,7 @@ public final class ApiServer {
     server.setHandler(graceful);
     server.start();
     if (!connector.isOpen()) {
-      WarmUp.run(server, Protocols.plain());
+      WarmUp.run(server, HttpProtocols.plain());
     }
     server.addConnector(connector);
     connector.start();

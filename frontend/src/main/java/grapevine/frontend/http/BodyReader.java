@@ -72,11 +72,11 @@ final class BodyReader implements Runnable {
   }
 
   /**
-   * Over HTTP/1.1, {@link SlowClients} disconnects who sends a few bytes at a time. It cannot judge
+   * Over HTTP/1.1, {@link SlowClientGuard} disconnects who sends a few bytes at a time. It cannot judge
    * one of many requests on a connection of HTTP/2.
    */
   private void limitTime(Scheduler scheduler) {
-    long dueBytes = bytesRead + CHECK_SECONDS * SlowClients.STEADY_BYTES_PER_SECOND;
+    long dueBytes = bytesRead + CHECK_SECONDS * SlowClientGuard.STEADY_BYTES_PER_SECOND;
     Scheduler.Task check =
         scheduler.schedule(
             () -> {

@@ -31,7 +31,7 @@ record Caller(
   static Caller of(Request request) {
     return request.getAttribute(ATTRIBUTE) instanceof Caller caller
         ? caller
-        : new Callers(List.of()).callerOf(request);
+        : new CallerResolver(List.of()).callerOf(request);
   }
 
   /** One customer can have all IPv6 addresses of a /64 network, so those count as one. */

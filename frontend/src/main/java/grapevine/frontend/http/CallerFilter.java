@@ -41,10 +41,10 @@ final class CallerFilter extends Handler.Wrapper {
   private static final Set<List<String>> LIKE_READS =
       Set.of(List.of("v1", "quotes"), List.of("v1", "stripe", "events"));
 
-  private final Callers callers;
+  private final CallerResolver callers;
   private final boolean hasCertificate;
-  private final AddressLimits limits;
-  private final CrossOrigin crossOrigin;
+  private final IpRateLimits limits;
+  private final CorsPolicy crossOrigin;
   private final RequestMetrics requests;
   private final HostClock clock;
   private long loggedNanos;
@@ -54,10 +54,10 @@ final class CallerFilter extends Handler.Wrapper {
    */
   CallerFilter(
       Handler inside,
-      Callers callers,
+      CallerResolver callers,
       boolean hasCertificate,
-      AddressLimits limits,
-      CrossOrigin crossOrigin,
+      IpRateLimits limits,
+      CorsPolicy crossOrigin,
       RequestMetrics requests,
       HostClock clock) {
     super(inside);
@@ -115,18 +115,18 @@ final class CallerFilter extends Handler.Wrapper {
         .toReply(request.getHttpURI().getPath());
   }
 
-  private static AddressLimits.Kind kind(Request request) {
+  private static IpRateLimits.Kind kind(Request request) {
     if (READS.contains(request.getMethod())) {
       boolean isPhoto = Request.getPathInContext(request).startsWith("/photos/");
-      return isPhoto ? AddressLimits.Kind.PHOTO : AddressLimits.Kind.READ;
+      return isPhoto ? IpRateLimits.Kind.PHOTO : IpRateLimits.Kind.READ;
     }
     List<String> path = ApiHandler.segments(request);
     if (LIKE_READS.contains(path)) {
-      return AddressLimits.Kind.READ;
+      return IpRateLimits.Kind.READ;
     }
     return ENTRIES.contains(path) && request.getMethod().equals("POST")
-        ? AddressLimits.Kind.ENTRY
-        : AddressLimits.Kind.WRITE;
+        ? IpRateLimits.Kind.ENTRY
+        : IpRateLimits.Kind.WRITE;
   }
 
   private synchronized void log(Caller caller, Request request) {

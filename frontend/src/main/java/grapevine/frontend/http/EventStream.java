@@ -17,7 +17,7 @@ public final class EventStream implements EventSink {
 
   private final Response response;
   private final Callback callback;
-  private final OpenStreams streams;
+  private final StreamingConnections streams;
   private final EndPoint endPoint;
   private final boolean sharesConnection;
   private Owner owner;
@@ -36,8 +36,8 @@ public final class EventStream implements EventSink {
   private EventStream(Response response, Callback callback) {
     this.response = response;
     this.callback = callback;
-    this.streams = OpenStreams.of(response.getRequest());
-    this.endPoint = OpenStreams.endPointOf(response.getRequest());
+    this.streams = StreamingConnections.of(response.getRequest());
+    this.endPoint = StreamingConnections.endPointOf(response.getRequest());
     this.sharesConnection =
         response.getRequest().getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2;
   }

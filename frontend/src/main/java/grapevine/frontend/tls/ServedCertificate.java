@@ -20,7 +20,7 @@ public final class ServedCertificate {
   private final SslContextFactory.Server contexts = new SslContextFactory.Server();
   private PemFile usedCertificates;
   private PemFile usedKey;
-  private KeyedCertificate used;
+  private CertificateWithKey used;
   private String found = "";
   private String told = "";
 
@@ -86,7 +86,7 @@ public final class ServedCertificate {
   private KeyStore take() throws CertificateRefused {
     PemFile certificates = PemFile.read(certificateFile);
     PemFile key = PemFile.read(keyFile);
-    KeyedCertificate read = KeyedCertificate.in(certificates, key);
+    CertificateWithKey read = CertificateWithKey.in(certificates, key);
     KeyStore store = tried(read);
     if (used != null) {
       requireSameNames(read);
@@ -102,7 +102,7 @@ public final class ServedCertificate {
    * The certificate of another site would lock all customers out. But a name may also have been
    * dropped on purpose, so the new certificate is used once the old one is of no use any more.
    */
-  private void requireSameNames(KeyedCertificate read) throws CertificateRefused {
+  private void requireSameNames(CertificateWithKey read) throws CertificateRefused {
     List<String> lost = CertificateNames.of(used.own()).missingIn(CertificateNames.of(read.own()));
     if (lost.isEmpty()) {
       return;
@@ -117,7 +117,7 @@ public final class ServedCertificate {
   }
 
   /** A failed reload would leave the port without any certificate, so this tries it elsewhere. */
-  private KeyStore tried(KeyedCertificate read) throws CertificateRefused {
+  private KeyStore tried(CertificateWithKey read) throws CertificateRefused {
     SslContextFactory.Server trial = new SslContextFactory.Server();
     try {
       KeyStore store = read.toKeyStore(PASSWORD);

@@ -20,7 +20,7 @@ final class ListChanges {
   /**
    * @param sent null if the client has nothing yet
    */
-  void write(Snapshot sent, Snapshot now, Events events) {
+  void write(WatchSnapshot sent, WatchSnapshot now, EventBatch events) {
     if (now.answer() != null) {
       events.begin("messages").text(head).fieldsOf(now.page()).end();
     } else if (sent == null) {
@@ -34,18 +34,18 @@ final class ListChanges {
   }
 
   // An order's place in a list changes only with its version. So the others keep their sequence.
-  private void writeOrders(List<Item> sent, List<Item> now, Events events) {
-    Map<String, Item> had = new HashMap<>();
+  private void writeOrders(List<RenderedOrder> sent, List<RenderedOrder> now, EventBatch events) {
+    Map<String, RenderedOrder> had = new HashMap<>();
     sent.forEach(item -> had.put(item.id(), item));
     List<Integer> changed = new ArrayList<>();
     for (int i = 0; i < now.size(); i++) {
-      Item item = now.get(i);
-      Item before = had.remove(item.id());
+      RenderedOrder item = now.get(i);
+      RenderedOrder before = had.remove(item.id());
       if (before == null || before.version() != item.version() || before.hash() != item.hash()) {
         changed.add(i);
       }
     }
-    for (Item item : sent) {
+    for (RenderedOrder item : sent) {
       if (had.containsKey(item.id())) {
         events.begin("gone").text(head + "\"id\":\"" + item.id() + "\"}").end();
       }
@@ -57,7 +57,7 @@ final class ListChanges {
     }
   }
 
-  private static String more(Snapshot list) {
+  private static String more(WatchSnapshot list) {
     return "\"more\":" + list.hasMore() + "}";
   }
 }

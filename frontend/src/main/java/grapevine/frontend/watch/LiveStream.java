@@ -16,7 +16,7 @@ final class LiveStream implements EventStream.Owner {
   private static final int WRITE_BYTES = 64 << 10;
 
   private final Host host;
-  private final Client client;
+  private final StreamClient client;
   private final EventSink out;
   private final List<Watcher> watchers = new ArrayList<>();
   private Token seen;
@@ -39,7 +39,7 @@ final class LiveStream implements EventStream.Owner {
     void ended(LiveStream stream);
   }
 
-  LiveStream(Host host, Client client, List<Watch> watches, EventSink out, long nowNanos) {
+  LiveStream(Host host, StreamClient client, List<Watch> watches, EventSink out, long nowNanos) {
     this.host = host;
     this.client = client;
     this.out = out;
@@ -50,7 +50,7 @@ final class LiveStream implements EventStream.Owner {
     watches.forEach(watch -> watchers.add(new Watcher(this, watch)));
   }
 
-  Client client() {
+  StreamClient client() {
     return client;
   }
 
@@ -74,7 +74,7 @@ final class LiveStream implements EventStream.Owner {
     if (isClosed || out.isWriting()) {
       return;
     }
-    Events events = new Events();
+    EventBatch events = new EventBatch();
     for (int i = 0; i < watchers.size() && events.size() < WRITE_BYTES; i++) {
       seen = watchers.get(i).writeNews(events, seen, unready -> host.await(unready, seen));
     }

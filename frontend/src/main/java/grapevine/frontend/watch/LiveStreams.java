@@ -55,17 +55,17 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   // Below: used only by the thread.
   private final Subscriptions subscriptions = new Subscriptions();
   private final LiveStream.Host host = new Host();
-  private final Rounds rounds;
+  private final RefreshRounds rounds;
   private boolean isSlicing;
 
   public LiveStreams(
-      FrontEndLoop loop, Renderer renderer, Function<Token, String> signer, Scheduler scheduler) {
+      FrontEndLoop loop, OrderRenderer renderer, Function<Token, String> signer, Scheduler scheduler) {
     this.onFirst = loop::reportWatching;
     this.signer = signer;
     this.clock = scheduler.clock();
     this.thread = scheduler.executor("live-streams");
-    Reads reads = new Reads(loop::query, () -> loop.level().agreed(), clock::millis);
-    this.rounds = new Rounds(subscriptions, reads, renderer, clock.nanos());
+    WatchQueries reads = new WatchQueries(loop::query, () -> loop.level().agreed(), clock::millis);
+    this.rounds = new RefreshRounds(subscriptions, reads, renderer, clock.nanos());
     // Cancelled with the executor only.
     var unused =
         thread.scheduleWithFixedDelay(
@@ -73,7 +73,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   }
 
   /** The answer that opens a stream. Refuses if the client or this front end has too many. */
-  public Reply open(Client client, List<Watch> watches) {
+  public Reply open(StreamClient client, List<Watch> watches) {
     reserve(client.viewer().customerId());
     return Reply.stream(
         out -> {
@@ -118,7 +118,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
       throw ProblemCode.TOO_MANY_REQUESTS.refused(detail);
     }
     if (reserved >= STREAMS_MAX || bytes > BYTES_MAX) {
-      throw OpeningQueue.refusal(
+      throw StreamOpeningQueue.refusal(
           "This front end has too many open streams. Try a different front end, or poll instead.");
     }
     customers.put(customerId, own + 1);
@@ -161,7 +161,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     for (LinkMessage.Changes next = announced.poll(); next != null; next = announced.poll()) {
       subscriptions.announce(next);
     }
-    Optional<Rounds.Round> round = rounds.begin(clock.nanos());
+    Optional<RefreshRounds.Round> round = rounds.begin(clock.nanos());
     if (round.isPresent()) {
       var unused =
           rounds
@@ -177,7 +177,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     }
   }
 
-  private void end(Rounds.Round round, List<Reads.Seen> seen, Throwable failure) {
+  private void end(RefreshRounds.Round round, List<WatchQueries.Seen> seen, Throwable failure) {
     try {
       if (failure == null) {
         rounds.end(round, seen, clock.nanos());

@@ -23,11 +23,11 @@ final class Subscription {
   private final WatchTarget thing;
   private final Set<Watcher> watchers = new LinkedHashSet<>();
   private List<Long> keys = List.of();
-  private Snapshot snapshot;
+  private WatchSnapshot snapshot;
   private Token readAt = Token.EMPTY;
 
   /** The orders that reads have brought so far, of a list that is too long for one. */
-  private List<Item> gathered = List.of();
+  private List<RenderedOrder> gathered = List.of();
 
   /** What the next read should cover: announced changes, and what watchers have seen. */
   private VectorTimestamp wanted = VectorTimestamp.ZERO;
@@ -42,7 +42,7 @@ final class Subscription {
   private volatile Current current;
 
   /** A read after which no change was announced. */
-  record Current(Snapshot snapshot, Token readAt) {
+  record Current(WatchSnapshot snapshot, Token readAt) {
     boolean has(long version) {
       return snapshot.items().stream().anyMatch(item -> item.version() == version);
     }
@@ -72,7 +72,7 @@ final class Subscription {
   }
 
   /** Null before the first read. */
-  Snapshot snapshot() {
+  WatchSnapshot snapshot() {
     return snapshot;
   }
 
@@ -143,10 +143,10 @@ final class Subscription {
   }
 
   /** The orders that the next read need not bring, by their versions. */
-  Map<Long, Item> known() {
-    Map<Long, Item> known = new LinkedHashMap<>();
+  Map<Long, RenderedOrder> known() {
+    Map<Long, RenderedOrder> known = new LinkedHashMap<>();
     boolean needsJson = needsJson();
-    for (Item item : snapshot == null ? List.<Item>of() : snapshot.items()) {
+    for (RenderedOrder item : snapshot == null ? List.<RenderedOrder>of() : snapshot.items()) {
       if ((item.hasJson() || !needsJson) && (item.isSettled() || !isCheckDue)) {
         known.put(item.version(), item);
       }
@@ -156,12 +156,12 @@ final class Subscription {
   }
 
   /** Takes the result of a read. Returns whether another one is needed. */
-  boolean take(WatchResult sight, List<Item> items, Token token, long nowNanos) {
+  boolean take(WatchResult sight, List<RenderedOrder> items, Token token, long nowNanos) {
     if (sight.cut()) {
-      gathered = items.stream().filter(Item::hasJson).toList();
+      gathered = items.stream().filter(RenderedOrder::hasJson).toList();
       return true;
     }
-    Snapshot read = new Snapshot(items, sight);
+    WatchSnapshot read = new WatchSnapshot(items, sight);
     boolean isSame =
         snapshot != null
             && snapshot.items().equals(items)

@@ -34,7 +34,7 @@ final class Subscriptions {
   private final Set<Subscription> toCheck = new LinkedHashSet<>();
 
   /** A subscription in a read, with the orders that the read need not bring. */
-  record Reading(Subscription subscription, Map<Long, Item> known) {}
+  record Reading(Subscription subscription, Map<Long, RenderedOrder> known) {}
 
   void add(Watcher watcher, long nowNanos) {
     for (WatchTarget thing : watcher.watch().things()) {

@@ -17,8 +17,8 @@ final class Watcher {
   private final List<Subscription> subscriptions = new ArrayList<>();
 
   // The snapshots that were looked at last, and the list that the client has made of them.
-  private List<Snapshot> looked = List.of();
-  private Snapshot sent;
+  private List<WatchSnapshot> looked = List.of();
+  private WatchSnapshot sent;
 
   Watcher(LiveStream stream, Watch watch) {
     this.stream = stream;
@@ -48,7 +48,7 @@ final class Watcher {
     if (!first.covers(admitted)) {
       return true;
     }
-    Snapshot now = first.snapshot();
+    WatchSnapshot now = first.snapshot();
     if (now.answer() instanceof AccountQuery.FoundSession session) {
       return !session.ended()
           && session.role() == viewer.role()
@@ -68,7 +68,7 @@ final class Watcher {
     return sendsPages() || sent == null;
   }
 
-  boolean hasSent(Snapshot snapshot) {
+  boolean hasSent(WatchSnapshot snapshot) {
     return snapshot.equals(sent);
   }
 
@@ -78,11 +78,11 @@ final class Watcher {
    * @param wait gets the subscriptions that have to be read again first
    * @return what the client has seen afterwards
    */
-  Token writeNews(Events events, Token seen, Consumer<Subscription> wait) {
+  Token writeNews(EventBatch events, Token seen, Consumer<Subscription> wait) {
     if (watch.form() == Watch.Form.SESSION || hasLookedAtAll()) {
       return seen;
     }
-    List<Snapshot> snapshots = new ArrayList<>();
+    List<WatchSnapshot> snapshots = new ArrayList<>();
     Token shown = seen;
     for (Subscription subscription : subscriptions) {
       if (isReady(subscription, seen)) {
@@ -96,7 +96,7 @@ final class Watcher {
       return seen;
     }
     int sizeBefore = events.size();
-    Snapshot now = watch.area() == null ? snapshots.get(0) : Nearest.of(watch, snapshots);
+    WatchSnapshot now = watch.area() == null ? snapshots.get(0) : NearestOffers.of(watch, snapshots);
     if (sent == null || !now.looksLike(sent)) {
       write(now, events);
     }
@@ -117,7 +117,7 @@ final class Watcher {
     return subscription.covers(seen) && (!needsWholeList() || subscription.snapshot().hasAllJson());
   }
 
-  private void write(Snapshot now, Events events) {
+  private void write(WatchSnapshot now, EventBatch events) {
     if (changes != null) {
       changes.write(sent, now, events);
     } else if (isOneOrder()) {

@@ -6,7 +6,7 @@ import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.frontend.api.restaurants.DishRequest;
-import grapevine.frontend.api.restaurants.KitchenRequest;
+import grapevine.frontend.api.restaurants.RestaurantSettingsRequest;
 import grapevine.frontend.api.restaurants.ProfileRequest;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.OpeningHours;
@@ -51,7 +51,7 @@ class GeneratedBodiesTest {
         """
         {"hours":{"mon-thu":[["17:00","00:30"]],"Friday":"12-2:30pm, 5pm-10pm"},"dates":{"2026-12-25":[],\
         "2026-12-26":[["12:00","16:00"]]},"lastOrdersMinutes":30}""",
-        KitchenRequest.Hours.class,
+        RestaurantSettingsRequest.Hours.class,
         request -> request.onto(OpeningHours.never()));
   }
 
@@ -60,7 +60,7 @@ class GeneratedBodiesTest {
         .drive(
             json -> {
               try {
-                byte[] clean = CleanJson.copy(json.getBytes(StandardCharsets.UTF_8));
+                byte[] clean = JsonSanitizer.copy(json.getBytes(StandardCharsets.UTF_8));
                 return edit.apply(Json.read(clean, body));
               } catch (InvalidJsonException | RequestRefused e) {
                 throw new Fuzz.Refused();
@@ -80,8 +80,8 @@ class GeneratedBodiesTest {
                 "{\"text\":\"a\\u0007\\nb\",\"name\":\"x\\ny\",\"n\":[1e3,-0.5,null,true,{}]}"
                     .getBytes(StandardCharsets.UTF_8))
         .drive(
-            CleanJson::copy,
+            JsonSanitizer::copy,
             RequestRefused.class,
-            (json, clean) -> assertThat(CleanJson.copy(clean)).isEqualTo(clean));
+            (json, clean) -> assertThat(JsonSanitizer.copy(clean)).isEqualTo(clean));
   }
 }

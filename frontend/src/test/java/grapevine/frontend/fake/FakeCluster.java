@@ -12,8 +12,8 @@ import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.PhotoStore;
-import grapevine.frontend.cluster.ReplicaCluster;
-import grapevine.frontend.cluster.ReplicaPort;
+import grapevine.frontend.cluster.ReplicaLinks;
+import grapevine.frontend.cluster.ReplicaHttpClient;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedResult;
@@ -69,7 +69,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Links in memory to fake replica managers. Every message arrives at once. */
-public final class FakeCluster implements ReplicaCluster {
+public final class FakeCluster implements ReplicaLinks {
   public static final String RESTAURANT = SmallCatalogue.RESTAURANT;
   public static final String ITEM = SmallCatalogue.ITEM;
 
@@ -137,8 +137,8 @@ public final class FakeCluster implements ReplicaCluster {
   }
 
   @Override
-  public ReplicaPort newPort() {
-    return new ReplicaPort(ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
+  public ReplicaHttpClient newPort() {
+    return new ReplicaHttpClient(ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
   }
 
   @Override

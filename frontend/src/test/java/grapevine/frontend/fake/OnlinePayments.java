@@ -2,7 +2,7 @@ package grapevine.frontend.fake;
 
 import static grapevine.frontend.fake.Shop.done;
 
-import grapevine.frontend.http.Access;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.RefreshPayment;
@@ -29,8 +29,8 @@ public final class OnlinePayments {
   public static final String SECRET = "whsec_test";
 
   /** For a front end that takes the events that {@link #send} signs. */
-  public static final Access ACCESS =
-      new Access(Optional.empty(), List.of(), false, new StripeEvents(List.of(SECRET)));
+  public static final AccessSettings ACCESS =
+      new AccessSettings(Optional.empty(), List.of(), false, new StripeEvents(List.of(SECRET)));
 
   private final RunningFrontEnd frontEnd;
   private final InMemoryPaymentProvider provider;

@@ -1,6 +1,6 @@
 package grapevine.frontend.fake;
 
-import grapevine.frontend.photo.PhotoMaker;
+import grapevine.frontend.photo.PhotoConverter;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
@@ -33,7 +33,7 @@ public final class Pictures {
 
   /** A photo as replica managers keep it. */
   public static byte[] blob() {
-    return PhotoMaker.blobOf(jpeg(40, 30));
+    return PhotoConverter.blobOf(jpeg(40, 30));
   }
 
   public static BufferedImage quarters(int width, int height, int type) {

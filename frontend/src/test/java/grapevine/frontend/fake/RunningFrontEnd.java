@@ -7,7 +7,7 @@ import grapevine.common.time.VirtualTime;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.contract.ContractInterceptor;
 import grapevine.frontend.contract.Coverage;
-import grapevine.frontend.http.Access;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
@@ -60,7 +60,7 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
   private final Coverage coverage = new Coverage();
   private final OkHttpClient unchecked;
   private final OkHttpClient http;
-  private final Callable<Access> access;
+  private final Callable<AccessSettings> access;
   private final VirtualTime clock = new VirtualTime(Instant.parse("2027-01-15T08:00:00Z"));
   private final SteppedTime time = new SteppedTime(clock);
   private FakeCluster cluster;
@@ -68,10 +68,10 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
 
   /** Speaks plain HTTP. */
   public RunningFrontEnd() {
-    this(new OkHttpClient.Builder(), () -> Access.PLAIN);
+    this(new OkHttpClient.Builder(), () -> AccessSettings.PLAIN);
   }
 
-  public RunningFrontEnd(Access access) {
+  public RunningFrontEnd(AccessSettings access) {
     this(new OkHttpClient.Builder(), () -> access);
   }
 
@@ -83,10 +83,10 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
   public RunningFrontEnd(TestAuthority authority, Supplier<Path> directory) {
     this(
         authority.client(),
-        () -> new Access(Optional.of(authority.serve(directory.get())), List.of()));
+        () -> new AccessSettings(Optional.of(authority.serve(directory.get())), List.of()));
   }
 
-  private RunningFrontEnd(OkHttpClient.Builder client, Callable<Access> access) {
+  private RunningFrontEnd(OkHttpClient.Builder client, Callable<AccessSettings> access) {
     this.unchecked =
         client
             .socketFactory(time)

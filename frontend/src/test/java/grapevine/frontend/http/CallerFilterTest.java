@@ -42,13 +42,13 @@ class CallerFilterTest {
             .post("/v1/stripe/events", CallerFilterTest::tellCaller)
             .post("/v1/orders", CallerFilterTest::tellCaller)
             .post("/v1/notices", CallerFilterTest::tellCaller);
-    CrossOrigin crossOrigin = new CrossOrigin(origin -> false);
+    CorsPolicy crossOrigin = new CorsPolicy(origin -> false);
     server.setHandler(
         new CallerFilter(
-            new ApiHandler(router, new Admission(new VirtualTime()), crossOrigin),
-            new Callers(List.of(AddressRange.parse(PROXY), AddressRange.parse("10.0.0.0/8"))),
+            new ApiHandler(router, new AdmissionControl(new VirtualTime()), crossOrigin),
+            new CallerResolver(List.of(AddressRange.parse(PROXY), AddressRange.parse("10.0.0.0/8"))),
             hasCertificate,
-            new AddressLimits(nanos::get),
+            new IpRateLimits(nanos::get),
             crossOrigin,
             requests,
             new VirtualTime()));
@@ -156,7 +156,7 @@ class CallerFilterTest {
   @Test
   void an_address_that_fills_the_notice_board_has_to_wait() throws Exception {
     start(false);
-    for (int i = 0; i < AddressLimits.Kind.ENTRY.burst; i++) {
+    for (int i = 0; i < IpRateLimits.Kind.ENTRY.burst; i++) {
       assertThat(post(STRANGER, "/v1/notices")).startsWith("HTTP/1.1 200");
     }
     assertThat(post(STRANGER, "/v1/notices"))
@@ -174,7 +174,7 @@ class CallerFilterTest {
   void quotes_and_stripes_events_count_as_reads_and_near_addresses_have_no_limits()
       throws Exception {
     start(false);
-    for (int i = 0; i <= AddressLimits.Kind.WRITE.burst; i++) {
+    for (int i = 0; i <= IpRateLimits.Kind.WRITE.burst; i++) {
       assertThat(post(STRANGER, "/v1/quotes")).startsWith("HTTP/1.1 200");
       assertThat(post(STRANGER, "/v1/stripe/events")).startsWith("HTTP/1.1 200");
       assertThat(post("192.168.1.2", "/v1/orders")).startsWith("HTTP/1.1 200");

@@ -25,7 +25,7 @@ class GeneratedRequestsTest {
       List.of("", "?limit=5", "?q=pie+%26%20chips&openNow=true", "?q=caf%C3%A9&limit=100");
 
   private final RequestMetrics metrics = new RequestMetrics(new ProcessMetrics());
-  private final ApiServer server = new ApiServer("127.0.0.1", 0, Access.PLAIN, metrics);
+  private final ApiServer server = new ApiServer("127.0.0.1", 0, AccessSettings.PLAIN, metrics);
 
   @BeforeEach
   void start() throws Exception {
@@ -34,7 +34,7 @@ class GeneratedRequestsTest {
         new Router(metrics)
             .get("/v1/restaurants/{id}", GeneratedRequestsTest::search, "limit", "q", "openNow")
             .post("/v1/quotes", request -> answered(Map.of("bytes", request.body().length)));
-    server.start(router, new Admission(new VirtualTime()), origin -> false, new VirtualTime());
+    server.start(router, new AdmissionControl(new VirtualTime()), origin -> false, new VirtualTime());
   }
 
   @AfterEach

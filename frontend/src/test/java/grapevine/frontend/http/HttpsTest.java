@@ -49,7 +49,7 @@ class HttpsTest {
   void start() throws Exception {
     certificate = authority.serve(directory);
     RequestMetrics requests = new RequestMetrics(new ProcessMetrics());
-    Access access = new Access(Optional.of(certificate), List.of());
+    AccessSettings access = new AccessSettings(Optional.of(certificate), List.of());
     server = new ApiServer("127.0.0.1", 0, access, requests);
     server.bind();
     Router router =
@@ -62,7 +62,7 @@ class HttpsTest {
             .getStream(
                 "/events",
                 request -> CompletableFuture.completedFuture(Reply.stream(this::opened)));
-    server.start(router, new Admission(new VirtualTime()), origin -> false, new VirtualTime());
+    server.start(router, new AdmissionControl(new VirtualTime()), origin -> false, new VirtualTime());
   }
 
   @AfterEach

@@ -24,7 +24,7 @@ class OverloadRefusalTest {
   private final Server server = new Server();
   private final ServerConnector connector =
       new ServerConnector(server, 1, 1, new HttpConnectionFactory());
-  private final Admission admission = new Admission(new VirtualTime());
+  private final AdmissionControl admission = new AdmissionControl(new VirtualTime());
   private final AtomicInteger begun = new AtomicInteger();
   private final CountDownLatch hashing = new CountDownLatch(1);
   private final CompletableFuture<Reply> hashed = new CompletableFuture<>();
@@ -52,7 +52,7 @@ class OverloadRefusalTest {
             .getOpen(
                 "/healthz",
                 request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())));
-    server.setHandler(new ApiHandler(router, admission, new CrossOrigin(origin -> false)));
+    server.setHandler(new ApiHandler(router, admission, new CorsPolicy(origin -> false)));
     server.start();
     for (int i = 0; i < ConcurrencyLimit.REST; i++) {
       admission.enter();

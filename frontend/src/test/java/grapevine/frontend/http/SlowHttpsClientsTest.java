@@ -48,7 +48,7 @@ class SlowHttpsClientsTest {
   private final Server server = new Server(null, new Hasty(), null);
   private final BlockingQueue<EventStream> opened = new LinkedBlockingQueue<>();
   private ServerConnector connector;
-  private SlowClients slowClients;
+  private SlowClientGuard slowClients;
 
   /** Does at once what is due in half a minute. */
   private static final class Hasty extends ScheduledExecutorScheduler {
@@ -62,20 +62,20 @@ class SlowHttpsClientsTest {
   void start() throws Exception {
     connector =
         new ServerConnector(
-            server, null, null, null, 1, 1, Protocols.withTls(authority.serve(directory)));
+            server, null, null, null, 1, 1, HttpProtocols.withTls(authority.serve(directory)));
     connector.setHost("127.0.0.1");
     connector.setIdleTimeout(TimeUnit.MINUTES.toMillis(5));
     server.addConnector(connector);
-    OpenStreams streams = new OpenStreams();
+    StreamingConnections streams = new StreamingConnections();
     connector.addBean(streams);
-    slowClients = new SlowClients(connector, streams);
+    slowClients = new SlowClientGuard(connector, streams);
     Router router =
         new Router(new RequestMetrics(new ProcessMetrics()))
             .post("/", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())))
             .getStream(
                 "/", request -> CompletableFuture.completedFuture(Reply.stream(this::opened)));
     server.setHandler(
-        new ApiHandler(router, new Admission(new VirtualTime()), new CrossOrigin(origin -> false)));
+        new ApiHandler(router, new AdmissionControl(new VirtualTime()), new CorsPolicy(origin -> false)));
     server.start();
   }
 

@@ -32,8 +32,8 @@ class SubscriptionsTest {
   }
 
   private void watch(WatchTarget thing) {
-    Client client =
-        new Client(Town.OPERATOR, Optional.empty(), Token.EMPTY, Session::expiresAtMillis);
+    StreamClient client =
+        new StreamClient(Town.OPERATOR, Optional.empty(), Token.EMPTY, Session::expiresAtMillis);
     List<Watch> watches = List.of(Watch.changes("it", thing));
     subscriptions.add(
         new LiveStream(new Town(), client, watches, new Screen(), 0).watchers().get(0), 0);

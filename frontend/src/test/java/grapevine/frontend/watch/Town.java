@@ -56,7 +56,7 @@ final class Town implements LiveStream.Host {
 
   private final RowsInMemory rows = new RowsInMemory();
   private final Subscriptions subscriptions = new Subscriptions();
-  private final Rounds rounds;
+  private final RefreshRounds rounds;
   private final Set<Long> keys = new TreeSet<>();
   private final List<Runnable> tasks = new ArrayList<>();
   private VectorTimestamp executed = VectorTimestamp.ZERO;
@@ -67,8 +67,8 @@ final class Town implements LiveStream.Host {
   private int rendered;
 
   Town() {
-    Reads reads = new Reads(this::query, () -> FeatureLevel.SIXTH, () -> NOW + made);
-    rounds = new Rounds(subscriptions, reads, this::render, nanos);
+    WatchQueries reads = new WatchQueries(this::query, () -> FeatureLevel.SIXTH, () -> NOW + made);
+    rounds = new RefreshRounds(subscriptions, reads, this::render, nanos);
   }
 
   /** A client that has seen everything so far. */
@@ -78,7 +78,7 @@ final class Town implements LiveStream.Host {
 
   Screen open(Token seen, Watch... watches) {
     Screen screen = new Screen();
-    Client client = new Client(OPERATOR, Optional.empty(), seen, Session::expiresAtMillis);
+    StreamClient client = new StreamClient(OPERATOR, Optional.empty(), seen, Session::expiresAtMillis);
     LiveStream stream = new LiveStream(this, client, List.of(watches), screen, nanos);
     screen.own(stream);
     for (Watcher watcher : stream.watchers()) {
@@ -104,7 +104,7 @@ final class Town implements LiveStream.Host {
     List<Runnable> due = List.copyOf(tasks);
     tasks.clear();
     due.forEach(Runnable::run);
-    Optional<Rounds.Round> round = rounds.begin(nanos);
+    Optional<RefreshRounds.Round> round = rounds.begin(nanos);
     try {
       round.ifPresent(begun -> rounds.end(begun, rounds.read(begun).join(), nanos));
     } catch (CompletionException e) {

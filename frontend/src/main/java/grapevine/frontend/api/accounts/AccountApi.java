@@ -7,7 +7,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/accounts}: signing up, and listing, approving and deleting accounts. */
-public record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
+public record AccountApi(CallHandler calls, OperatorPermissions operators, PasswordHasher passwords) {
   void addTo(Router router) {
     router
         .post("/v1/accounts", calls.firstWrite(this::create))
@@ -49,7 +49,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
   record AccountRequest(String name, String password, Role role) {
     AccountRequest {
       Bounds.required("name", name, Bounds.NAME_CHARS);
-      Passwords.require(password);
+      PasswordHasher.require(password);
       role = role == null ? Role.CUSTOMER : role;
     }
 
@@ -85,7 +85,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
 
   private CompletableFuture<Reply> create(ClusterCall call) {
     AccountRequest body = call.body(AccountRequest.class);
-    UniqueName name = NewName.parse(body.name());
+    UniqueName name = UniqueNameKeys.parse(body.name());
     if (body.role() == Role.RESTAURANT || body.role() == Role.OPERATOR) {
       operators.require(call);
     }
@@ -100,7 +100,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
     String id = DerivedIds.accountId(call.callId());
     boolean isApproved =
         role == Role.COURIER && operators.isOperator(call) && call.level() >= FeatureLevel.SIXTH;
-    return NewName.key(call, NameKind.ACCOUNT, name, id)
+    return UniqueNameKeys.key(call, NameKind.ACCOUNT, name, id)
         .thenApply(
             key ->
                 new CreateAccount(

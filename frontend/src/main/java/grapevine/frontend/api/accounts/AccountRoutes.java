@@ -1,7 +1,7 @@
 package grapevine.frontend.api.accounts;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.Router;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.SessionSigner;
@@ -12,16 +12,16 @@ public final class AccountRoutes {
 
   /** Returns the check of passwords, which counts wrong ones together with the logins. */
   public static PasswordCheck addTo(
-      Router router, CallHandler calls, OperatorRights operators, SessionSigner signer) {
-    Passwords passwords = new Passwords(Argon2id::fastest, calls.clock());
+      Router router, CallHandler calls, OperatorPermissions operators, SessionSigner signer) {
+    PasswordHasher passwords = new PasswordHasher(Argon2id::fastest, calls.clock());
     new NameApi(calls).addTo(router);
     new AccountApi(calls, operators, passwords).addTo(router);
-    LoginAttempts attempts = new LoginAttempts(calls::nowMillis);
+    FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);
     new SessionApi(calls, passwords, attempts, signer).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
-    new LinkApi(calls, operators, signer).addTo(router);
-    new JoinApi(calls, passwords, attempts).addTo(router);
+    new OneTimeLinkApi(calls, operators, signer).addTo(router);
+    new RedeemLinkApi(calls, passwords, attempts).addTo(router);
     return new PasswordCheck(passwords, attempts);
   }
 }

@@ -28,9 +28,9 @@ record NameApi(CallHandler calls) {
 
   private CompletableFuture<Reply> register(ClusterCall call) {
     NameRequest body = call.body(NameRequest.class);
-    UniqueName name = NewName.parse(body.name());
+    UniqueName name = UniqueNameKeys.parse(body.name());
     String owner = call.customer().id();
-    return NewName.key(call, body.kind(), name, owner)
+    return UniqueNameKeys.key(call, body.kind(), name, owner)
         .thenCompose(
             nameKey ->
                 ForcedCall.decide(

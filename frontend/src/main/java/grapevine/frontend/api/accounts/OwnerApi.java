@@ -5,7 +5,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code PUT /v1/restaurants/{id}/owner}: an operator makes an account the owner of a restaurant. */
-record OwnerApi(CallHandler calls, OperatorRights operators) {
+record OwnerApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router.put("/v1/restaurants/{id}/owner", calls.firstRepeatableWrite(this::give));
   }

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.SessionChecks;
@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code PUT /v1/password}: a user who knows the current password sets a new one. */
-record PasswordChange(SessionChecks sessions, Passwords passwords, LoginAttempts attempts) {
+record PasswordChange(SessionChecks sessions, PasswordHasher passwords, FailedLoginLimits attempts) {
   record Body(String oldPassword, String password) {
     Body {
       Bounds.required("oldPassword", oldPassword, Bounds.NOTE_CHARS);
-      Passwords.require(password);
+      PasswordHasher.require(password);
     }
 
     @Override
@@ -31,7 +31,7 @@ record PasswordChange(SessionChecks sessions, Passwords passwords, LoginAttempts
   }
 
   CompletableFuture<Reply> answer(ClusterCall call) {
-    CallerRights.requireAccount(call);
+    CallerPermissions.requireAccount(call);
     Body body = call.body(Body.class);
     Session session = call.customer().session().orElseThrow();
     // Otherwise an open tablet would let anybody guess its password.

@@ -2,7 +2,7 @@ package grapevine.frontend.api.accounts;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/sessions}: logs users in and out, and returns the current user. */
 record SessionApi(
-    CallHandler calls, Passwords passwords, LoginAttempts attempts, SessionSigner signer) {
+    CallHandler calls, PasswordHasher passwords, FailedLoginLimits attempts, SessionSigner signer) {
 
   void addTo(Router router) {
     router
@@ -114,7 +114,7 @@ record SessionApi(
   /** The session keeps its id, so a logout ends it with all its renewals. */
   private CompletableFuture<Reply> renew(ClusterCall call) {
     var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
-    CallerRights.requireAccount(call);
+    CallerPermissions.requireAccount(call);
     Session session = call.customer().session().orElseThrow();
     Session renewed = session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS);
     calls.sessions().noteRenewal(renewed);

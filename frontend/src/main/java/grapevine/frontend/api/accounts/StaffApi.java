@@ -2,7 +2,7 @@ package grapevine.frontend.api.accounts;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
@@ -21,7 +21,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/restaurants/{id}/staff}: lists and changes a restaurant's staff. New staff join through an invitation link ({@link LinkApi}). */
+/** {@code /v1/restaurants/{id}/staff}: lists and changes a restaurant's staff. New staff join through an invitation link ({@link OneTimeLinkApi}). */
 record StaffApi(CallHandler calls) {
   private static final String STAFF = "/v1/restaurants/{id}/staff";
 
@@ -44,7 +44,7 @@ record StaffApi(CallHandler calls) {
 
   private static CompletableFuture<Reply> list(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
-    return CallerRights.require(call, Permission.COOK, id)
+    return CallerPermissions.require(call, Permission.COOK, id)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(
             ready ->
@@ -56,7 +56,7 @@ record StaffApi(CallHandler calls) {
    */
   private CompletableFuture<Reply> set(ClusterCall call, StaffRole job) {
     String id = PathIds.restaurant(call.request());
-    return CallerRights.require(call, Permission.OWN, id)
+    return CallerPermissions.require(call, Permission.OWN, id)
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
         .thenCompose(known -> AccountApi.living(call, call.request().capture(1)))
         .thenCompose(

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.cluster;
 
 import grapevine.common.link.LinkMessage.FrontEndReport;
-import grapevine.frontend.api.TimestampNames;
+import grapevine.frontend.api.TimestampsByMemberName;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
@@ -90,7 +90,7 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
     return new FrontEndDocument(
         frontEnd.name(),
         frontEnd.url(),
-        TimestampNames.of(frontEnd.timestamp()),
+        TimestampsByMemberName.of(frontEnd.timestamp()),
         view.releaseOf(frontEnd.name()).orElse(null),
         view.levelOf(frontEnd.name()).orElse(null));
   }
@@ -102,8 +102,8 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
         replica.name(),
         urlOfReplica.apply(replica.name()),
         ClusterView.statusOf(replica),
-        TimestampNames.of(report.map(ReplicaReport::valueTimestamp).orElse(VectorTimestamp.ZERO)),
-        TimestampNames.of(report.map(ReplicaReport::replicaTimestamp).orElse(VectorTimestamp.ZERO)),
+        TimestampsByMemberName.of(report.map(ReplicaReport::valueTimestamp).orElse(VectorTimestamp.ZERO)),
+        TimestampsByMemberName.of(report.map(ReplicaReport::replicaTimestamp).orElse(VectorTimestamp.ZERO)),
         report.map(ReplicaReport::logLength).orElse(null),
         report.map(ReplicaReport::heldUpdates).orElse(null),
         report.map(ReplicaReport::heldQueries).orElse(null),

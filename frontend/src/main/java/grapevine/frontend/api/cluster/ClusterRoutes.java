@@ -2,7 +2,7 @@ package grapevine.frontend.api.cluster;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CausalTokens;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Router;
 
@@ -13,14 +13,14 @@ public final class ClusterRoutes {
   public static void addTo(
       Router router,
       CallHandler calls,
-      OperatorRights operators,
+      OperatorPermissions operators,
       FrontEndLoop loop,
-      ClusterFeed feed,
+      LiveViewFeed feed,
       CausalTokens tokens) {
     new ClusterApi(loop, feed::urlOf).addTo(router);
-    new ClusterLive(feed, tokens, calls::nowMillis).addTo(router);
-    new ClusterActions(calls, operators, feed).addTo(router);
-    new ClusterSteps(feed, calls::nowMillis).addTo(router);
+    new LiveViewApi(feed, tokens, calls::nowMillis).addTo(router);
+    new ReplicaControlApi(calls, operators, feed).addTo(router);
+    new SpaceTimeDiagramApi(feed, calls::nowMillis).addTo(router);
     new SettingsApi(calls, operators).addTo(router);
     new TestOrders(calls).addTo(router);
   }

@@ -6,7 +6,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -18,7 +18,7 @@ import grapevine.ordering.text.OriginParser;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/settings}: the business settings of the whole cluster. Anyone can read them; only operators can change them. */
-record SettingsApi(CallHandler calls, OperatorRights operators) {
+record SettingsApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router
         .get("/v1/settings", calls.endpoint(this::show))

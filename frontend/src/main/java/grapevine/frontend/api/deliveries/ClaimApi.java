@@ -1,7 +1,7 @@
 package grapevine.frontend.api.deliveries;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.JsonBody;
@@ -38,7 +38,7 @@ record ClaimApi(CallHandler calls) {
 
   private static CompletableFuture<Reply> withClaim(ClusterCall call, Step step) {
     var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
-    CallerRights.requireCourier(call);
+    CallerPermissions.requireCourier(call);
     return ReadRetry.ask(
             call, new DeliveryQuery.GetClaim(PathIds.order(call.request())), found -> false)
         .thenApply(ClusterCall.Seen::answer)
@@ -62,7 +62,7 @@ record ClaimApi(CallHandler calls) {
             ? call.viewer().deliversForAll()
             : found.terms().admit(call.viewer(), call.nowMillis());
     if (!isAdmitted) {
-      CallerRights.requireApprovedCourier(call);
+      CallerPermissions.requireApprovedCourier(call);
       throw ProblemCode.NOT_ALLOWED.refused("Only the restaurant's own drivers can claim this delivery.");
     }
     boolean isMine = courier.equals(found.courier());
@@ -97,7 +97,7 @@ record ClaimApi(CallHandler calls) {
 
   private static void requireAnyWork(ClusterCall call) {
     if (call.viewer().jobs().isEmpty()) {
-      CallerRights.requireApprovedCourier(call);
+      CallerPermissions.requireApprovedCourier(call);
     }
   }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.orders.OrderApi;
@@ -106,7 +106,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     return calls.answer(
         request,
         call -> {
-          String courier = CallerRights.requireCourier(call);
+          String courier = CallerPermissions.requireCourier(call);
           if (isMine) {
             return OrderApi.list(
                 call,
@@ -114,7 +114,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
           }
           boolean isOwn = restaurantId != null && call.viewer().drivesFor(restaurantId);
           if (!isOwn) {
-            CallerRights.requireApprovedCourier(call);
+            CallerPermissions.requireApprovedCourier(call);
           }
           return OrderApi.list(
               call,
@@ -131,7 +131,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     return calls.answer(
         request,
         call -> {
-          CallerRights.requireApprovedCourier(call);
+          CallerPermissions.requireApprovedCourier(call);
           return chosen.apply(call).thenCompose(area -> offers(call, area, limit, cursor));
         });
   }
@@ -157,7 +157,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     return calls.answer(
         request,
         call -> {
-          String courier = CallerRights.requireCourier(call);
+          String courier = CallerPermissions.requireCourier(call);
           return call.whenOn(FeatureLevel.SIXTH)
               .thenCompose(
                   ready ->

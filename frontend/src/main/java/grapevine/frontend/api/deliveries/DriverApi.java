@@ -2,7 +2,7 @@ package grapevine.frontend.api.deliveries;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.JsonBody;
@@ -61,7 +61,7 @@ record DriverApi(CallHandler calls) {
 
   private static CompletableFuture<Reply> show(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
-    return CallerRights.require(call, Permission.COOK, id)
+    return CallerPermissions.require(call, Permission.COOK, id)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(
             ready ->
@@ -74,7 +74,7 @@ record DriverApi(CallHandler calls) {
   private static CompletableFuture<Reply> choose(ClusterCall call) {
     Choice body = call.body(Choice.class);
     String id = PathIds.restaurant(call.request());
-    return CallerRights.require(call, Permission.MANAGE, id)
+    return CallerPermissions.require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
         .thenCompose(
             known ->

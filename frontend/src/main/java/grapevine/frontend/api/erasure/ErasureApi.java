@@ -5,7 +5,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.accounts.PasswordCheck;
 import grapevine.frontend.http.ApiRequest;
@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** {@code /v1/erasures}: requests the erasure of a person's data, and shows the progress of the erasure. */
-public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCheck passwords) {
+public record ErasureApi(CallHandler calls, OperatorPermissions operators, PasswordCheck passwords) {
   public void addTo(Router router) {
     router
         .post("/v1/erasures", calls.lastWrite(this::repeat, this::ask))

@@ -2,7 +2,7 @@ package grapevine.frontend.api.erasure;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** {@code GET /v1/erasure-preview}: shows an operator whose data an erasure would remove, and from how many orders. */
-record ErasurePreviewApi(CallHandler calls, OperatorRights operators) {
+record ErasurePreviewApi(CallHandler calls, OperatorPermissions operators) {
   /** More would not fit into a URL. */
   private static final int ORDERS_MAX = 100;
 

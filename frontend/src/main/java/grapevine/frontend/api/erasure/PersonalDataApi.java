@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.OperatorRights;
-import grapevine.frontend.api.SpecialRights;
+import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.PrivilegedActionAuditor;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
@@ -32,12 +32,12 @@ public final class PersonalDataApi {
   private static final int AT_ONCE_MAX = 2;
 
   private final CallHandler calls;
-  private final OperatorRights operators;
+  private final OperatorPermissions operators;
 
   /** Only exports of more than one page take a place. */
   private final Semaphore places = new Semaphore(AT_ONCE_MAX);
 
-  public PersonalDataApi(CallHandler calls, OperatorRights operators) {
+  public PersonalDataApi(CallHandler calls, OperatorPermissions operators) {
     this.calls = calls;
     this.operators = operators;
   }
@@ -106,7 +106,7 @@ public final class PersonalDataApi {
                 read(call, scope)
                     .thenCompose(
                         reply ->
-                            SpecialRights.noteExport(call, scope.accountId(), order)
+                            PrivilegedActionAuditor.noteExport(call, scope.accountId(), order)
                                 .thenApply(noted -> reply)));
   }
 

@@ -2,21 +2,21 @@ package grapevine.frontend.api.events;
 
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.deliveries.DeliveryApi;
 import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Failures;
+import grapevine.frontend.http.ExceptionMapper;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.frontend.watch.Client;
+import grapevine.frontend.watch.StreamClient;
 import grapevine.frontend.watch.LiveStreams;
-import grapevine.frontend.watch.OpeningQueue;
+import grapevine.frontend.watch.StreamOpeningQueue;
 import grapevine.frontend.watch.Watch;
 import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
@@ -47,11 +47,11 @@ public final class WatchApi {
   private final CallHandler calls;
   private final LiveStreams streams;
   private final DeliveryApi deliveryApi;
-  private final OpeningQueue openings;
+  private final StreamOpeningQueue openings;
 
   public WatchApi(CallHandler calls, LiveStreams streams, DeliveryApi deliveryApi) {
     this.calls = calls;
-    this.openings = new OpeningQueue(calls.clock()::nanos);
+    this.openings = new StreamOpeningQueue(calls.clock()::nanos);
     this.streams = streams;
     this.deliveryApi = deliveryApi;
   }
@@ -114,7 +114,7 @@ public final class WatchApi {
             .thenCompose(same -> watch(call, name))
             .exceptionally(
                 failure -> {
-                  Problem problem = Failures.toProblem(failure);
+                  Problem problem = ExceptionMapper.toProblem(failure);
                   boolean isOfAll = problem.code().name().startsWith("TOKEN_");
                   throw (isOfAll ? problem : problem.with(WATCH, name)).refused();
                 });
@@ -126,7 +126,7 @@ public final class WatchApi {
       return checkArea(call, parts[1], parts[2]).thenApply(area -> Watch.nearest(name, area));
     }
     if (parts.length == 2 && parts[0].equals("districts")) {
-      CallerRights.requireApprovedCourier(call);
+      CallerPermissions.requireApprovedCourier(call);
       return DeliveryApi.districts(call, parts[1]).thenApply(area -> Watch.nearest(name, area));
     }
     String kind = parts.length == 2 && !parts[0].equals("messages") ? parts[0] + ":" : name;
@@ -166,7 +166,7 @@ public final class WatchApi {
           Customer customer = call.customer();
           Token seen = call.token().orElseThrow();
           return streams.open(
-              new Client(call.viewer(), customer.session(), seen, calls.sessions()::expiryMillis),
+              new StreamClient(call.viewer(), customer.session(), seen, calls.sessions()::expiryMillis),
               watches);
         });
   }
@@ -184,40 +184,40 @@ public final class WatchApi {
   }
 
   private static CompletableFuture<WatchTarget> checkBoard(ClusterCall call, WatchTarget.KitchenBoard board) {
-    CallerRights.requireAccount(call);
+    CallerPermissions.requireAccount(call);
     // Without a time, so that thousands of kitchens do not all have their past takings added up.
     return call.ask(new OrderQuery.ListKitchenOrders(board.restaurantId(), call.viewer(), true, 1, null))
         .thenApply(seen -> board);
   }
 
   private static CompletableFuture<WatchTarget> checkOffers(ClusterCall call, int limit) {
-    CallerRights.requireApprovedCourier(call);
+    CallerPermissions.requireApprovedCourier(call);
     return checkClaimed(call, limit).thenApply(own -> new WatchTarget.Offers(limit));
   }
 
   private static CompletableFuture<WatchTarget> checkOwnOffers(ClusterCall call, String restaurantId) {
-    CallerRights.require(
+    CallerPermissions.require(
         call, call.viewer().drivesFor(restaurantId), "Only the restaurant's own drivers can do this.");
     return checkClaimed(call, 1)
         .thenApply(own -> new WatchTarget.RestaurantOffers(restaurantId, Watch.OFFERS_MAX));
   }
 
   private CompletableFuture<OfferArea> checkArea(ClusterCall call, String postcode, String metres) {
-    CallerRights.requireApprovedCourier(call);
+    CallerPermissions.requireApprovedCourier(call);
     int within =
         QueryParameters.number("The distance", metres, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
     return deliveryApi.area(call, postcode, within);
   }
 
   private static CompletableFuture<WatchTarget> checkClaimed(ClusterCall call, int limit) {
-    String courier = CallerRights.requireCourier(call);
+    String courier = CallerPermissions.requireCourier(call);
     return call.ask(new DeliveryQuery.ListClaimed(courier, 1, null))
         .thenApply(seen -> new WatchTarget.ClaimedDeliveries(courier, limit, call.viewer().rights()));
   }
 
   private static CompletableFuture<WatchTarget> checkMessages(
       ClusterCall call, boolean isUnread, int limit) {
-    CallerRights.requireAccount(call);
+    CallerPermissions.requireAccount(call);
     Viewer viewer = call.viewer();
     Query<?> inbox = new MessageQuery.ListMessages(viewer, isUnread, limit, null);
     return call.ask(

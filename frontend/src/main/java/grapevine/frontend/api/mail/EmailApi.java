@@ -7,7 +7,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.contacts.OwnOrders;
+import grapevine.frontend.api.contacts.CallerOpenOrders;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -93,7 +93,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
     String email = call.body(Given.class).email();
     return own(call)
         .thenCompose(before -> write(call, before, email))
-        .thenCompose(written -> OwnOrders.tell(call))
+        .thenCompose(written -> CallerOpenOrders.tell(call))
         .thenCompose(told -> readBack(call));
   }
 

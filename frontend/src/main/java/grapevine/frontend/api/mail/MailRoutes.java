@@ -1,7 +1,7 @@
 package grapevine.frontend.api.mail;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.accounts.PasswordCheck;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.mail.MailKeys;
@@ -13,13 +13,13 @@ public final class MailRoutes {
   public static void addTo(
       Router router,
       CallHandler calls,
-      OperatorRights operators,
+      OperatorPermissions operators,
       PasswordCheck passwords,
       MailKeys keys) {
     EmailApi email = new EmailApi(calls, keys);
     email.addTo(router);
     new MailLinkApi(calls, passwords, keys).addTo(router);
-    new ResetApi(calls, keys).addTo(router);
+    new PasswordResetApi(calls, keys).addTo(router);
     new SentMailApi(calls, operators, email).addTo(router);
   }
 }

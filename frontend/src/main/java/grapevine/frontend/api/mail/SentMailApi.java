@@ -3,7 +3,7 @@ package grapevine.frontend.api.mail;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Rfc3339;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/mails}: lets operators see the delivery status of recent emails and send a test email. */
-record SentMailApi(CallHandler calls, OperatorRights operators, EmailApi email) {
+record SentMailApi(CallHandler calls, OperatorPermissions operators, EmailApi email) {
 
   void addTo(Router router) {
     router

@@ -1,11 +1,11 @@
 package grapevine.frontend.api.messages;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Posts.TextRequest;
-import grapevine.frontend.api.messages.SendMessage.Address;
+import grapevine.frontend.api.SimpleUpdates.TextRequest;
+import grapevine.frontend.api.messages.MessageSender.Address;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.AccountQuery;
@@ -25,7 +25,7 @@ record BroadcastApi(CallHandler calls) {
 
   private CompletableFuture<Reply> toCustomers(ClusterCall call) {
     Viewer viewer = call.viewer();
-    CallerRights.requireAccount(call);
+    CallerPermissions.requireAccount(call);
     TextRequest body = call.body(TextRequest.class);
     String restaurantId = PathIds.restaurant(call.request());
     Address to =
@@ -34,18 +34,18 @@ record BroadcastApi(CallHandler calls) {
         .thenCompose(
             seen -> {
               String owner = seen.answer().accountId();
-              CallerRights.require(
+              CallerPermissions.require(
                   call,
                   viewer.mayAsInsider(Permission.MANAGE, restaurantId, owner),
                   Permission.MANAGE.rule());
-              return SendMessage.send(call, body, body.text(), to);
+              return MessageSender.send(call, body, body.text(), to);
             });
   }
 
   private CompletableFuture<Reply> toCouriers(ClusterCall call) {
-    CallerRights.require(call, Role.OPERATOR, "Log in as an operator to do this.");
+    CallerPermissions.require(call, Role.OPERATOR, "Log in as an operator to do this.");
     TextRequest body = call.body(TextRequest.class);
     Address to = Address.broadcast(ThreadNames.TO_COURIERS, null, Role.OPERATOR);
-    return SendMessage.send(call, body, body.text(), to);
+    return MessageSender.send(call, body, body.text(), to);
   }
 }

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.messages;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.http.ApiRequest;
@@ -69,7 +69,7 @@ record MessageApi(CallHandler calls) {
     return calls.answer(
         request,
         call -> {
-          String accountId = CallerRights.requireAccount(call);
+          String accountId = CallerPermissions.requireAccount(call);
           return with == null
               ? call.show(
                   new MessageQuery.ListMessages(call.viewer(), unread, limit, cursor),
@@ -84,16 +84,16 @@ record MessageApi(CallHandler calls) {
   }
 
   private CompletableFuture<Reply> post(ClusterCall call) {
-    String accountId = CallerRights.requireAccount(call);
+    String accountId = CallerPermissions.requireAccount(call);
     MessageRequest body = call.body(MessageRequest.class);
     return accountOf(call, body.to())
         .thenCompose(
             to ->
-                SendMessage.send(
+                MessageSender.send(
                     call,
                     body,
                     body.text(),
-                    new SendMessage.Address(
+                    new MessageSender.Address(
                         ThreadKind.DIRECT,
                         ThreadNames.between(accountId, to),
                         ThreadNames.inboxOf(to),
@@ -118,7 +118,7 @@ record MessageApi(CallHandler calls) {
 
   /** Marks messages as read. Those that are read already are not written again. */
   private CompletableFuture<Reply> markRead(ClusterCall call) {
-    String accountId = CallerRights.requireAccount(call);
+    String accountId = CallerPermissions.requireAccount(call);
     ReadRequest body = call.body(ReadRequest.class);
     Reply done = Reply.json(200, Map.of("ids", body.ids()));
     return call.ask(new MessageQuery.FindUnread(call.viewer(), body.ids()))

@@ -4,7 +4,7 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Posts.TextRequest;
+import grapevine.frontend.api.SimpleUpdates.TextRequest;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
@@ -46,16 +46,16 @@ record OrderMessages(CallHandler calls) {
     String orderId = PathIds.order(call.request());
     return call.ask(new MessageQuery.GetOrderRoles(orderId, call.viewer()))
         .thenCompose(
-            seen -> SendMessage.send(call, body, body.text(), address(orderId, seen.answer())));
+            seen -> MessageSender.send(call, body, body.text(), address(orderId, seen.answer())));
   }
 
-  private static SendMessage.Address address(String orderId, MessageQuery.FoundOrderRoles part) {
+  private static MessageSender.Address address(String orderId, MessageQuery.FoundOrderRoles part) {
     if (part.actors().isEmpty()) {
       throw ProblemCode.NOT_ALLOWED.refused(
           "Only the order's customer, restaurant and courier can send messages about it. Nobody can after the customer's data is erased.");
     }
     Role as = role(part.actors().get(0));
-    return new SendMessage.Address(ThreadKind.ORDER, ThreadNames.ofOrder(orderId), null, orderId, as);
+    return new MessageSender.Address(ThreadKind.ORDER, ThreadNames.ofOrder(orderId), null, orderId, as);
   }
 
   private static Role role(Actor actor) {

@@ -2,7 +2,7 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.BodyCache;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
@@ -31,10 +31,10 @@ public final class OrderApi {
     router
         .get("/v1/orders", this::list, "limit", "cursor")
         .get("/v1/orders/{id}", calls.endpoint(this::order))
-        .post("/v1/orders/{id}/shorten", calls.write(OrderShortening::answer))
+        .post("/v1/orders/{id}/shorten", calls.write(OrderItemRemoval::answer))
         .get("/v1/orders/{id}/basket", this::basket)
         .get("/v1/restaurants/{id}/orders", this::inbox, "status", "limit", "cursor");
-    new CommandOrder(calls).addTo(router);
+    new OrderCommandApi(calls).addTo(router);
   }
 
   static String pathOf(String orderId) {
@@ -90,7 +90,7 @@ public final class OrderApi {
     return calls.answer(
         request,
         call -> {
-          CallerRights.requireAccount(call);
+          CallerPermissions.requireAccount(call);
           return list(call, board.query(call.viewer(), cursor, calls.nowMillis(), call.level()));
         });
   }

@@ -2,7 +2,7 @@ package grapevine.frontend.api.orders;
 
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
 
@@ -13,7 +13,7 @@ public final class OrderRoutes {
   public static void addTo(
       Router router,
       CallHandler calls,
-      OperatorRights operators,
+      OperatorPermissions operators,
       OpenDataQueries openData,
       GuestIdSigner guests) {
     QuoteCache quotes = new QuoteCache(calls);

@@ -33,7 +33,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
 
   CompletableFuture<Reply> answer(ClusterCall call) {
     OrderRequest request = call.body(OrderRequest.class);
-    OrderRules.require(request);
+    OrderValidation.require(request);
     boolean isNew = request.doorNote() != null || request.paymentMethod() != null;
     int level = isNew ? FeatureLevel.SIXTH : request.toQuoteRequest().level();
     return level <= call.level()
@@ -44,14 +44,14 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   /** Leaves out the cache, which holds what customers may order. */
   CompletableFuture<Reply> placeByTelephone(
       ClusterCall call, String callerId, OrderRequest request) {
-    Placement placement = Placement.ofTelephone(call, callerId, request, calls.nowMillis());
+    OrderPlacement placement = OrderPlacement.ofTelephone(call, callerId, request, calls.nowMillis());
     return openData
         .ask(call, placement.toQuery(true))
         .thenCompose(seen -> carryOut(call, placement, seen));
   }
 
   private CompletableFuture<Reply> place(ClusterCall call, OrderRequest request) {
-    Placement placement = Placement.of(call, request, calls.nowMillis());
+    OrderPlacement placement = OrderPlacement.of(call, request, calls.nowMillis());
     Optional<OrderQuery.PreparedOrder> known =
         quotes
             .find(call, placement.basket(), placement.atMillis())
@@ -65,7 +65,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private CompletableFuture<Reply> checkPrice(
-      ClusterCall call, Placement placement, Seen<OrderQuery.PreparedOrder> seen) {
+      ClusterCall call, OrderPlacement placement, Seen<OrderQuery.PreparedOrder> seen) {
     OrderQuery.PreparedOrder prepared = seen.answer();
     quotes.put(call, placement.basket(), prepared, placement.atMillis());
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
@@ -78,13 +78,13 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private CompletableFuture<Reply> carryOut(
-      ClusterCall call, Placement placement, Seen<OrderQuery.PreparedOrder> seen) {
+      ClusterCall call, OrderPlacement placement, Seen<OrderQuery.PreparedOrder> seen) {
     OrderQuery.PreparedOrder prepared = seen.answer();
     if (prepared.existing() != null) {
       requireSameRequest(placement, prepared);
       return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
     }
-    PaymentChoices choices = placement.choices(prepared, calls.isPlayground());
+    AvailablePaymentMethods choices = placement.choices(prepared, calls.isPlayground());
     // What is used up can come back before the order is decided, so the price must be agreed too.
     boolean isAgreed =
         isPriceAgreed(placement.request(), prepared.quote())
@@ -104,7 +104,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   /** Whether the order can have the price and the way of payment that its request names. */
-  private boolean isAsAsked(Placement placement, OrderQuery.PreparedOrder prepared) {
+  private boolean isAsAsked(OrderPlacement placement, OrderQuery.PreparedOrder prepared) {
     PaymentMethod method = placement.request().paymentMethod();
     return isPriceAgreed(placement.request(), prepared.quote())
         && (method == null || placement.choices(prepared, calls.isPlayground()).allows(method));
@@ -126,7 +126,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private static CompletableFuture<Reply> force(
-      ClusterCall call, Placement placement, OrderQuery.PreparedOrder prepared) {
+      ClusterCall call, OrderPlacement placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level()); // Only a cluster on this level gives such an answer.
     return call.force(placement.callId(), placement.requestHash(), facts)
@@ -141,7 +141,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private static CompletableFuture<Reply> update(
-      ClusterCall call, Placement placement, OrderQuery.PreparedOrder prepared) {
+      ClusterCall call, OrderPlacement placement, OrderQuery.PreparedOrder prepared) {
     PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level());
     return call.update(placement.callId(), placement.requestHash(), facts)
@@ -149,7 +149,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
             acknowledged -> conclude(call, facts, acknowledged.known(), acknowledged.durability()));
   }
 
-  private static void requireSameRequest(Placement placement, OrderQuery.PreparedOrder prepared) {
+  private static void requireSameRequest(OrderPlacement placement, OrderQuery.PreparedOrder prepared) {
     if (!placement.requestHash().equals(prepared.existingRequestHash())) {
       throw ProblemCode.IDEMPOTENCY_KEY_REUSED.refused();
     }

@@ -24,7 +24,7 @@ record QuoteApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) 
 
   private CompletableFuture<Reply> quote(ClusterCall call) {
     QuoteRequest basket = call.body(QuoteRequest.class);
-    OrderRules.requirePostcode(basket.postcode());
+    OrderValidation.requirePostcode(basket.postcode());
     return call.whenOn(basket.level())
         .thenCompose(ready -> ask(call, basket))
         .thenCompose(quoted -> payable(call, basket, quoted))
@@ -36,7 +36,7 @@ record QuoteApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) 
       ClusterCall call, QuoteRequest basket, OrderQuery.Quoted quoted) {
     Quote quote = quoted.quote();
     List<PaymentMethod> possible =
-        PaymentChoices.of(
+        AvailablePaymentMethods.of(
                 quoted.payment(),
                 quote,
                 basket.wantedAtMillis(),

@@ -8,7 +8,7 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ApiRequest;
@@ -43,7 +43,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/restaurants/{id}/slots}: the 15-minute time slots for which a restaurant takes orders. The owner or an operator can limit the number of orders per slot. */
-record SlotApi(CallHandler calls, OperatorRights operators) {
+record SlotApi(CallHandler calls, OperatorPermissions operators) {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final int OFFERED = 4;
 

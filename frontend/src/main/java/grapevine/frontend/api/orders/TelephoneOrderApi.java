@@ -3,7 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.ProblemCode;
@@ -42,7 +42,7 @@ record TelephoneOrderApi(
 
   private CompletableFuture<Reply> place(ClusterCall call) {
     OrderRequest request = call.body(OrderRequest.class);
-    OrderRules.require(request);
+    OrderValidation.require(request);
     if (request.deliverTo() == null) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/deliverTo", "deliverTo is required: the caller's name.");
@@ -62,7 +62,7 @@ record TelephoneOrderApi(
 
   private CompletableFuture<Reply> quote(ClusterCall call) {
     QuoteRequest basket = call.body(QuoteRequest.class);
-    OrderRules.requirePostcode(basket.postcode());
+    OrderValidation.requirePostcode(basket.postcode());
     return allowed(call, basket.restaurantId())
         .thenCompose(ready -> ask(call, basket, true))
         .thenCompose(quote -> ask(call, basket, null).thenApply(online -> Priced.of(quote, online)))
@@ -76,11 +76,11 @@ record TelephoneOrderApi(
             seen ->
                 seen.answer()
                     .quote()
-                    .payableBy(PaymentChoices.onTheTelephone(seen.answer().payment()).possible()));
+                    .payableBy(AvailablePaymentMethods.onTheTelephone(seen.answer().payment()).possible()));
   }
 
   private static CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {
-    return CallerRights.require(call, Permission.COOK, restaurantId)
+    return CallerPermissions.require(call, Permission.COOK, restaurantId)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH));
   }
 }

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.payments;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.Router;
 import grapevine.stripe.StripeEvents;
 
@@ -12,12 +12,12 @@ public final class PaymentRoutes {
   public static void addTo(
       Router router,
       CallHandler calls,
-      OperatorRights operators,
+      OperatorPermissions operators,
       StripeEvents events,
       String clusterId) {
-    new PaymentTermsApi(calls, operators).addTo(router);
-    HoldQuestions holds = new HoldQuestions();
-    new WaitingOrderApi(calls, holds).addTo(router);
+    new PaymentMethodsApi(calls, operators).addTo(router);
+    CardHoldChecks holds = new CardHoldChecks();
+    new AwaitingPaymentApi(calls, holds).addTo(router);
     new RefundApi(calls).addTo(router);
     new StripeEventApi(calls, events, clusterId, holds).addTo(router);
   }

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.payments;
 
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.JsonBody;
@@ -143,7 +143,7 @@ record RefundApi(CallHandler calls) {
               if (call.viewer().accountId() == null) {
                 throw ProblemCode.NOT_ALLOWED.refused(Permission.OWN.rule());
               }
-              return CallerRights.require(call, Permission.OWN, order.restaurantId())
+              return CallerPermissions.require(call, Permission.OWN, order.restaurantId())
                   .thenApply(allowed -> order);
             });
   }

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/stripe/events}: receives Stripe's webhook events. An event only prompts the cluster to fetch the current state from Stripe. Stripe retries any event that does not get a 200, so failures are simply returned to Stripe. */
 record StripeEventApi(
-    CallHandler calls, StripeEvents events, String clusterId, HoldQuestions holds) {
+    CallHandler calls, StripeEvents events, String clusterId, CardHoldChecks holds) {
   private static final int BYTES_MAX = 512 * 1024;
   private static final Set<Stage> NOT_OPEN = Set.of(Stage.HELD, Stage.TAKEN, Stage.RELEASED);
 

@@ -2,18 +2,18 @@ package grapevine.frontend.api.photos;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.WorkerPool;
 import grapevine.frontend.cluster.PhotoStore;
-import grapevine.frontend.http.Admission;
+import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.frontend.photo.PhotoMaker;
+import grapevine.frontend.photo.PhotoConverter;
 import grapevine.frontend.photo.PhotoRefused;
 import grapevine.frontend.photo.PhotoSize;
 import grapevine.ordering.accounts.Permission;
@@ -33,7 +33,7 @@ public final class PhotoApi {
   private final UploadLimits limits;
   private final WorkerPool maker;
 
-  public PhotoApi(CallHandler calls, PhotoStore store, Admission admission) {
+  public PhotoApi(CallHandler calls, PhotoStore store, AdmissionControl admission) {
     this.calls = calls;
     this.store = store;
     this.cache = new PhotoCache(store);
@@ -52,10 +52,10 @@ public final class PhotoApi {
 
   private CompletableFuture<Reply> upload(ClusterCall call) {
     String restaurantId = PathIds.restaurant(call.request());
-    CallerRights.requireAccount(call);
+    CallerPermissions.requireAccount(call);
     // Operators may manage every id, so somebody has to ask whether the restaurant exists.
     return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.viewer()))
-        .thenCompose(known -> CallerRights.require(call, Permission.MANAGE, restaurantId))
+        .thenCompose(known -> CallerPermissions.require(call, Permission.MANAGE, restaurantId))
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> blobOf(call.request(), restaurantId))
         .thenCompose(store::put)
@@ -78,7 +78,7 @@ public final class PhotoApi {
 
   private static byte[] made(byte[] file) {
     try {
-      return PhotoMaker.blobOf(file);
+      return PhotoConverter.blobOf(file);
     } catch (PhotoRefused refused) {
       throw Problem.of(ProblemCode.PHOTO_REFUSED, refused.getMessage())
           .with("reason", refused.reason().name())

@@ -120,7 +120,7 @@ final class MenuFileApi {
   }
 
   private CompletableFuture<RestaurantConfiguration> kitchen(ClusterCall call, ApiRequest request) {
-    return KitchenApi.kitchen(call, PathIds.restaurant(request), Permission.MANAGE);
+    return RestaurantSettingsApi.kitchen(call, PathIds.restaurant(request), Permission.MANAGE);
   }
 
   private CompletableFuture<Reply> save(

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.orders.AffectedOrders;
 import grapevine.frontend.api.places.OpenDataQueries;
@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 /** Creates restaurants, and shows and edits their public profiles. An account with the role RESTAURANT creates its own restaurant. Operators can create one on somebody's behalf and assign the owner later. */
 record ProfileApi(
     CallHandler calls,
-    OperatorRights operators,
+    OperatorPermissions operators,
     OpenDataQueries openData,
     BiFunction<ClusterCall, String, CompletableFuture<Void>> afterOpening) {
   private static final String PROFILE = "/v1/restaurants/{id}/profile";
@@ -52,7 +52,7 @@ record ProfileApi(
   /** First the account becomes the owner. If the second step fails, a retry completes it. */
   private CompletableFuture<Reply> open(ClusterCall call) {
     boolean isOwner = call.viewer().is(Role.RESTAURANT);
-    CallerRights.require(
+    CallerPermissions.require(
         call,
         isOwner || operators.isOperator(call),
         "Only an account with the role RESTAURANT, or an operator, can open a restaurant.");

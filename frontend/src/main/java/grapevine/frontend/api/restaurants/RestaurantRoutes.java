@@ -2,7 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
 import java.util.concurrent.CompletableFuture;
@@ -18,16 +18,16 @@ public final class RestaurantRoutes {
   public static void addTo(
       Router router,
       CallHandler calls,
-      OperatorRights operators,
+      OperatorPermissions operators,
       OpenDataQueries openData,
       BiFunction<ClusterCall, String, CompletableFuture<Void>> opened) {
     new RestaurantApi(calls, openData).addTo(router);
     new ProfileApi(calls, operators, openData, opened).addTo(router);
     new FavouriteApi(calls).addTo(router);
     new StockApi(calls, operators).addTo(router);
-    new KitchenApi(calls).addTo(router);
+    new RestaurantSettingsApi(calls).addTo(router);
     new VatApi(calls).addTo(router);
-    new HoursReadingApi(calls).addTo(router);
+    new OpeningHoursParserApi(calls).addTo(router);
     new MenuFileApi(calls).addTo(router);
   }
 }

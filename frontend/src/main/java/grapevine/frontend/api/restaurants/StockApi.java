@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * sets how many portions of a dish are left. With an {@code Idempotency-Key}, a retry does not
  * bring back portions that were sold in between.
  */
-record StockApi(CallHandler calls, OperatorRights operators) {
+record StockApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router.put(
         "/v1/restaurants/{id}/menu/items/{itemId}/stock", calls.firstRepeatableWrite(this::set));

@@ -3,7 +3,7 @@ package grapevine.frontend.api.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
@@ -82,9 +82,9 @@ record VatApi(CallHandler calls) {
 
   private static CompletableFuture<Stated> stated(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
-    return CallerRights.require(call, Permission.MANAGE, id)
+    return CallerPermissions.require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
-        .thenCompose(ready -> KitchenApi.kitchen(call, id))
+        .thenCompose(ready -> RestaurantSettingsApi.kitchen(call, id))
         .thenCompose(
             kitchen ->
                 call.ask(new RestaurantQuery.GetVat(id))

@@ -3,11 +3,11 @@ package grapevine.frontend.api.reviews;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Posts;
+import grapevine.frontend.api.SimpleUpdates;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -57,7 +57,7 @@ public record ReviewApi(CallHandler calls) {
   private CompletableFuture<Reply> answer(ClusterCall call) {
     AnswerRequest body = call.body(AnswerRequest.class);
     GetReview review = new GetReview(PathIds.restaurant(call.request()), call.request().capture(1));
-    return CallerRights.require(call, Permission.MANAGE, review.restaurantId())
+    return CallerPermissions.require(call, Permission.MANAGE, review.restaurantId())
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> call.ask(review))
         .thenCompose(
@@ -128,7 +128,7 @@ public record ReviewApi(CallHandler calls) {
         new WriteReview(
             part.orderId(),
             part.restaurantId(),
-            Posts.author(call),
+            SimpleUpdates.author(call),
             body.stars(),
             body.text(),
             calls.nowMillis());

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
@@ -183,7 +183,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
   }
 
   private static CompletableFuture<Void> managed(ClusterCall call, String id) {
-    return CallerRights.require(call, Permission.MANAGE, id)
+    return CallerPermissions.require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH));
   }
 

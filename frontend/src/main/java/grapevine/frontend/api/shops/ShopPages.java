@@ -5,7 +5,7 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.WebFile;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Failures;
+import grapevine.frontend.http.ExceptionMapper;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
@@ -102,7 +102,7 @@ public final class ShopPages {
   }
 
   private Reply failed(Throwable failure, ApiRequest request) {
-    int status = Failures.toProblem(failure).code().status();
+    int status = ExceptionMapper.toProblem(failure).code().status();
     return status == 404
         ? unknown.page(404, request)
         : unavailable.page(status == 500 ? 500 : 503, request);

@@ -3,7 +3,7 @@ package grapevine.frontend.api.takings;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
@@ -100,7 +100,7 @@ public record TakingsApi(CallHandler calls) {
     return calls.answer(
         request,
         call -> {
-          CallerRights.requireAccount(call);
+          CallerPermissions.requireAccount(call);
           Found found = new Found(wanted);
           return new PastOrders(call, restaurantId)
               .read(start, found)
@@ -137,7 +137,7 @@ public record TakingsApi(CallHandler calls) {
     return calls.answer(
         request,
         call ->
-            CallerRights.require(call, Permission.MANAGE, restaurantId)
+            CallerPermissions.require(call, Permission.MANAGE, restaurantId)
                 .thenCompose(
                     allowed ->
                         new PastOrders(call, restaurantId)
@@ -146,7 +146,7 @@ public record TakingsApi(CallHandler calls) {
   }
 
   private static Reply file(Days days, List<Order> newestFirst) {
-    OrdersFile file = new OrdersFile();
+    OrdersCsv file = new OrdersCsv();
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
       file.add(newestFirst.get(i));
     }
@@ -173,7 +173,7 @@ public record TakingsApi(CallHandler calls) {
     return calls.answer(
         request,
         call -> {
-          CallerRights.requireAccount(call);
+          CallerPermissions.requireAccount(call);
           Takings.Sum sum = new Takings.Sum();
           return call.whenOn(FeatureLevel.ABOVE_FIRST)
               .thenCompose(ready -> add(call, restaurantId, days, sum))

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Issues, lists and ends discount vouchers. Operators manage the vouchers that are valid at all restaurants, and each restaurant manages its own. */
-public record VoucherApi(CallHandler calls, OperatorRights operators) {
+public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
   private static final String OWN = "/v1/restaurants/{id}/vouchers";
 
   public void addTo(Router router) {
@@ -116,7 +116,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
 
   private CompletableFuture<Reply> end(ClusterCall call) {
     if (!operators.hasCredential(call)) {
-      CallerRights.requireAccount(call);
+      CallerPermissions.requireAccount(call);
     }
     return find(call, VoucherCodeParser.clean(call.request().capture(0)))
         .thenCompose(

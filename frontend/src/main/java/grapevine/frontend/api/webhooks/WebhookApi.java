@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallableUrl;
-import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.OutboundUrlValidator;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** {@code /v1/webhooks}: manages webhooks. An owner can register them for their restaurant, and an operator for any one restaurant or for all. */
-public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSecrets secrets) {
+public record WebhookApi(CallHandler calls, OperatorPermissions operators, WebhookSecrets secrets) {
   private static final String ONE = "/v1/webhooks/{id}";
   private static final Pattern ID = Pattern.compile("[a-z]{2,3}_[a-z2-7]{26}");
 
@@ -47,7 +47,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
         .post(ONE + "/test", calls.firstWrite(this::test))
         .get(ONE + "/deliveries", calls.endpoint(this::deliveries))
         .post(ONE + "/deliveries/{deliveryId}/resend", calls.firstWrite(this::resend));
-    new AddressExceptionApi(calls, operators).addTo(router);
+    new WebhookAllowlistApi(calls, operators).addTo(router);
   }
 
   /**
@@ -106,7 +106,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
     return allowed(call, body.restaurantId)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> requireRestaurant(call, body.restaurantId))
-        .thenCompose(known -> CallableUrl.require(call, "/url", body.url))
+        .thenCompose(known -> OutboundUrlValidator.require(call, "/url", body.url))
         .thenApply(
             callable ->
                 new AddWebhook(
@@ -217,7 +217,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
   /** The webhook in the path, if the caller may have it. It may be removed. */
   private CompletableFuture<Webhook> own(ClusterCall call) {
     if (!operators.hasCredential(call)) {
-      CallerRights.requireAccount(call);
+      CallerPermissions.requireAccount(call);
     }
     WebhookQuery.GetWebhook get = new WebhookQuery.GetWebhook(idIn(call, 0));
     return call.whenOn(FeatureLevel.SIXTH)
@@ -254,7 +254,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
   }
 
   private static Items deliveryItems(WebhookQuery.FoundWebhookDeliveries found) {
-    return new Items(found.deliveries().stream().map(ShownDelivery::of).toList());
+    return new Items(found.deliveries().stream().map(ShownWebhookDelivery::of).toList());
   }
 
   private Shown shown(Webhook webhook, String secret) {

@@ -71,7 +71,7 @@ class PasswordAndSessionTest {
 
   @Test
   void an_open_tablet_does_not_let_anybody_guess_its_password() {
-    for (int n = 0; n < LoginAttempts.NAME_MAX; n++) {
+    for (int n = 0; n < FailedLoginLimits.NAME_MAX; n++) {
       assertThat(change(tablet, "guess " + n, NEW).text("pointer")).isEqualTo("/oldPassword");
     }
     assertThat(change(tablet, OLD, NEW).refusal()).isEqualTo("429 TOO_MANY_ATTEMPTS");
@@ -92,7 +92,7 @@ class PasswordAndSessionTest {
 
   @Test
   void after_a_reset_the_wrong_guesses_before_it_keep_nobody_out() {
-    for (int n = 0; n < LoginAttempts.NAME_MAX; n++) {
+    for (int n = 0; n < FailedLoginLimits.NAME_MAX; n++) {
       assertThat(phone.tryLogIn("owner", "guess " + n).status()).isEqualTo(401);
     }
     done(reset(resetLink(), NEW));

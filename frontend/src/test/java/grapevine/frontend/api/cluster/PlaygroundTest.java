@@ -10,7 +10,7 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.frontend.http.Access;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
 import grapevine.stripe.StripeEvents;
@@ -32,7 +32,7 @@ class PlaygroundTest {
 
   @RegisterExtension
   final RunningFrontEnd frontEnd =
-      new RunningFrontEnd(new Access(Optional.empty(), List.of(), true, StripeEvents.NONE));
+      new RunningFrontEnd(new AccessSettings(Optional.empty(), List.of(), true, StripeEvents.NONE));
 
   private final FakeReplicaPort port = new FakeReplicaPort();
 

@@ -6,7 +6,7 @@ import grapevine.common.Json;
 import grapevine.common.net.AddressRange;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.frontend.http.Access;
+import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.payments.PaymentMethod;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ReturnBehindProxyTest {
   @RegisterExtension
   final RunningFrontEnd frontEnd =
-      new RunningFrontEnd(new Access(Optional.empty(), List.of(AddressRange.parse("127.0.0.1"))));
+      new RunningFrontEnd(new AccessSettings(Optional.empty(), List.of(AddressRange.parse("127.0.0.1"))));
 
   @Test
   void without_a_public_address_the_customer_returns_to_that_of_the_trusted_proxy()

@@ -1,0 +1,67 @@
+package grapevine.frontend.api;
+
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks that the caller has an account or a required role. The response is 401 if the caller is not logged in, and 403 if the account lacks the permission. */
+public final class CallerPermissions {
+  private CallerPermissions() {}
+
+  /** Requires a login and returns the account's id. */
+  public static String requireAccount(ClusterCall call) {
+    String accountId = call.viewer().accountId();
+    if (accountId == null) {
+      throw ProblemCode.LOGIN_REQUIRED.refused();
+    }
+    return accountId;
+  }
+
+  /** Requires a courier's account and returns its id. */
+  public static String requireCourier(ClusterCall call) {
+    return require(call, Role.COURIER, "Only couriers can do this. Log in with a courier account.");
+  }
+
+  /** Requires a courier who may take the deliveries that are offered to all. */
+  public static void requireApprovedCourier(ClusterCall call) {
+    requireCourier(call);
+    if (!call.viewer().deliversForAll()) {
+      throw ProblemCode.NOT_APPROVED.refused();
+    }
+  }
+
+  /** Requires an account that has this permission at the restaurant. */
+  public static CompletableFuture<Void> require(
+      ClusterCall call, Permission permission, String restaurantId) {
+    requireAccount(call);
+    Viewer viewer = call.viewer();
+    if (viewer.may(permission, restaurantId, null)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.ask(new AccountQuery.GetOwner(restaurantId))
+        .thenAccept(
+            seen ->
+                require(
+                    call,
+                    viewer.may(permission, restaurantId, seen.answer().accountId()),
+                    permission.rule()));
+  }
+
+  /** Requires an account with this role and returns its id. */
+  public static String require(ClusterCall call, Role role, String otherwise) {
+    require(call, call.viewer().is(role), otherwise);
+    return call.viewer().accountId();
+  }
+
+  public static void require(ClusterCall call, boolean isAllowed, String otherwise) {
+    if (!isAllowed) {
+      boolean isGuest = call.viewer().accountId() == null;
+      ProblemCode code = isGuest ? ProblemCode.LOGIN_REQUIRED : ProblemCode.NOT_ALLOWED;
+      throw Problem.of(code, otherwise).refused();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package grapevine.frontend.api;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.security.ClusterKey;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks that the caller is an operator: either an account with the operator role, or a client that sends the cluster's credential, which is needed to create the first operator. The credential has its own header, because {@code Authorization} carries the session. */
+public record OperatorPermissions(ClusterKey key) {
+  static final String HEADER = "Grapevine-Credential";
+
+  public void require(ClusterCall call) {
+    CallerPermissions.require(
+        call,
+        isOperator(call),
+        "Only operators can do this. Log in as an operator, or send the cluster's credential in "
+            + HEADER
+            + ".");
+  }
+
+  /** Requires an operator, or somebody of the restaurant who has this permission. */
+  public CompletableFuture<Void> require(
+      ClusterCall call, Permission permission, String restaurantId) {
+    return hasCredential(call)
+        ? CompletableFuture.completedFuture(null)
+        : CallerPermissions.require(call, permission, restaurantId);
+  }
+
+  public boolean isOperator(ClusterCall call) {
+    return hasCredential(call) || call.viewer().is(Role.OPERATOR);
+  }
+
+  /**
+   * Whether the request has the credential. A wrong one is refused, so that mistakes are noticed.
+   */
+  public boolean hasCredential(ClusterCall call) {
+    Optional<String> credential = call.request().header(HEADER);
+    if (credential.isPresent() && !key.isLinkCredential(credential.get().strip())) {
+      throw ProblemCode.CREDENTIAL_REQUIRED.refused(
+          "The credential in " + HEADER + " is wrong. Run ./grapevine credential to print the correct one.");
+    }
+    credential.ifPresent(right -> call.admitCredential());
+    return credential.isPresent();
+  }
+
+  /** Does the work only for an operator, once the cluster has the operators' queries (R26). */
+  public CallHandler.Work office(CallHandler.Work work) {
+    return call -> {
+      require(call);
+      return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> work.on(call));
+    };
+  }
+}

@@ -1,0 +1,35 @@
+package grapevine.frontend.api;
+
+import grapevine.common.net.OutboundDestination;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.webhooks.WebhookQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Validates a URL that a user wants the cluster to call, such as a webhook's, so that the user learns of a mistake early. The code that sends to the URL checks it again on each call, and also resolves the host name. */
+public final class OutboundUrlValidator {
+  private OutboundUrlValidator() {}
+
+  /**
+   * @param pointer to the field of the body that has the URL
+   */
+  public static CompletableFuture<Void> require(ClusterCall call, String pointer, String url) {
+    return call.ask(new WebhookQuery.GetAddressAllowlist())
+        .thenAccept(
+            seen -> {
+              Optional<String> refusal = refusal(url, seen.answer().addresses());
+              if (refusal.isPresent()) {
+                throw ProblemCode.FIELD_INVALID.refusedAt(pointer, refusal.get());
+              }
+            });
+  }
+
+  private static Optional<String> refusal(String url, List<String> exceptions) {
+    try {
+      return OutboundDestination.ofUrl(url).refusal(exceptions);
+    } catch (IllegalArgumentException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package grapevine.frontend.api;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.http.ExceptionMapper;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.ordering.AuditedActions;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.office.AuditedOperation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Records privileged actions in the audit log. {@link ClusterCall#force} passes every forced update through this class, so no endpoint can forget to audit one. */
+public final class PrivilegedActionAuditor {
+  private PrivilegedActionAuditor() {}
+
+  /** The operation as it is sent. Below feature level 6 there is no record (R26). */
+  static Operation recorded(ClusterCall call, Hash128 callId, Operation operation) {
+    boolean isOperator = call.hasShownCredential() || call.viewer().is(Role.OPERATOR);
+    return call.level() >= FeatureLevel.SIXTH && AuditedActions.isSpecial(operation, isOperator)
+        ? new AuditedOperation(callId.hex(), by(call), call.nowMillis(), operation)
+        : operation;
+  }
+
+  /**
+   * Must complete before an operator gets somebody's data. A read has no key, so those of one
+   * minute count as retries.
+   *
+   * @param accountId null for a guest or a caller
+   * @param orderId null if the account was named
+   */
+  public static CompletableFuture<Void> noteExport(
+      ClusterCall call, String accountId, String orderId) {
+    long now = call.nowMillis();
+    List<Object> parts =
+        Arrays.asList(by(call), accountId, orderId, TimeUnit.MILLISECONDS.toMinutes(now));
+    Hash128 id = Hash128.of("grapevine/export/1", Json.bytes(parts));
+    return call.force(id, id, new RecordDataExport(id.hex(), by(call), now, accountId, orderId))
+        .exceptionally(PrivilegedActionAuditor::refuseRead)
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
+  }
+
+  /** The outcome of a read is never unknown: nothing was shown, even if the entry still comes. */
+  private static ClusterCall.Ruled refuseRead(Throwable failure) {
+    Problem problem = ExceptionMapper.toProblem(failure);
+    throw problem.code() == ProblemCode.OUTCOME_UNKNOWN
+        ? ProblemCode.NO_MAJORITY.refused("The export could not be confirmed in the audit log. Try again.")
+        : new RequestRefused(problem);
+  }
+
+  /** Null if the right comes from the cluster's credential. */
+  private static String by(ClusterCall call) {
+    return call.hasShownCredential() && !call.viewer().is(Role.OPERATOR)
+        ? null
+        : call.viewer().accountId();
+  }
+}

@@ -1,0 +1,196 @@
+package grapevine.frontend.api.accounts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Shows what a one-time link (for setup, an invitation or a password reset) allows, and redeems the link. The link's secret is sent in the request body, so that it appears in no log. Redeeming a link does not log the user in: the client logs in afterwards with name and password. */
+record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLimits attempts) {
+  void addTo(Router router) {
+    router
+        .post("/v1/links/look", request -> calls.answerGuest(request, RedeemLinkApi::look))
+        .post("/v1/links/use", calls.firstWrite(this::use));
+  }
+
+  record Look(String secret) {
+    Look {
+      Bounds.required("secret", secret, Bounds.ID_CHARS);
+    }
+
+    @Override
+    public String toString() {
+      return "look at a link";
+    }
+  }
+
+  /** The body of a request that redeems a link. Creating an account needs a name and a password, and a password reset needs only the password. With neither, the link applies to the caller's account. */
+  record Use(String secret, String name, String password) {
+    Use {
+      Bounds.required("secret", secret, Bounds.ID_CHARS);
+      Bounds.optional("name", name, Bounds.NAME_CHARS);
+      if (name != null || password != null) {
+        PasswordHasher.require(password);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return "use of a link";
+    }
+  }
+
+  /** The parts of the request that a retry must repeat. The cluster stores a fast hash of them, so the password is left out. */
+  private record Shape(String linkId, String name) {}
+
+  /**
+   * @param account the name of the account whose password is reset
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      OneTimeLink.Purpose purpose,
+      StaffRole job,
+      String restaurantId,
+      String restaurantName,
+      String account,
+      String expiresAt) {}
+
+  private static CompletableFuture<Reply> look(ClusterCall call) {
+    return find(call, idOf(call.body(Look.class).secret()))
+        .thenCompose(
+            found -> {
+              if (!found.usable()) {
+                throw ProblemCode.LINK_GONE.refused();
+              }
+              return shown(call, found);
+            });
+  }
+
+  /** A used link goes on to the decision, because this may be a retry of the call that used it. */
+  private CompletableFuture<Reply> use(ClusterCall call) {
+    Use body = call.body(Use.class);
+    String id = idOf(body.secret());
+    return find(call, id)
+        .thenCompose(
+            found ->
+                operation(call, id, found.link(), body)
+                    .thenCompose(
+                        operation ->
+                            ForcedCall.decide(
+                                    call, call.salted(new Shape(id, body.name())), operation)
+                                .thenRun(() -> forget(operation, found)))
+                    .thenCompose(
+                        done ->
+                            shown(call, found)
+                                .exceptionallyCompose(
+                                    failure ->
+                                        CompletableFuture.failedFuture(
+                                            ProblemCode.OUTCOME_UNKNOWN.refused()))));
+  }
+
+  private CompletableFuture<RedeemLink> operation(ClusterCall call, String id, OneTimeLink link, Use body) {
+    long now = call.nowMillis();
+    if (body.password() == null) {
+      String account = call.viewer().accountId();
+      if (account == null || !link.suits(call.viewer().role())) {
+        throw ProblemCode.FIELD_INVALID.refusedAt("/password", whatIsMissing(link, account));
+      }
+      return CompletableFuture.completedFuture(new RedeemLink(id, now, null, account, null));
+    }
+    call.request().giveUpPlace();
+    if (link.purpose() == OneTimeLink.Purpose.RESET) {
+      return passwords
+          .hash(body.password())
+          .thenApply(hash -> new RedeemLink(id, now, null, null, hash));
+    }
+    UniqueName name = UniqueNameKeys.parse(body.name() == null ? "" : body.name());
+    String account = DerivedIds.accountId(call.callId());
+    return passwords
+        .hash(body.password())
+        .thenCompose(
+            hash ->
+                UniqueNameKeys.key(call, NameKind.ACCOUNT, name, account)
+                    .thenApply(
+                        key ->
+                            new CreateAccount(
+                                account, name.shown(), key, link.role(), hash, null, now)))
+        .thenApply(created -> new RedeemLink(id, now, created, null, null));
+  }
+
+  private static String whatIsMissing(OneTimeLink link, String account) {
+    if (link.purpose() == OneTimeLink.Purpose.RESET) {
+      return "Choose a new password.";
+    }
+    return account == null
+        ? "Choose a name and a password."
+        : "This link is not for the account that is logged in. Choose a name and a password.";
+  }
+
+  private void forget(RedeemLink done, AccountQuery.FoundLink found) {
+    Optional.ofNullable(done.accountId())
+        .or(() -> Optional.ofNullable(found.link().accountId()))
+        .ifPresent(calls.sessions()::changed);
+    if (found.accountName() != null) {
+      // People try all the passwords that they remember before they ask for a reset.
+      attempts.forgive(found.accountName());
+    }
+  }
+
+  private static String idOf(String secret) {
+    return OneTimeLink.idOf(secret.strip().toLowerCase(Locale.ROOT));
+  }
+
+  private static CompletableFuture<AccountQuery.FoundLink> find(ClusterCall call, String id) {
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(
+            ready ->
+                ReadRetry.ask(
+                    call,
+                    new AccountQuery.GetLink(id, call.nowMillis()),
+                    found -> found.link() == null))
+        .thenApply(
+            seen ->
+                Optional.of(seen.answer())
+                    .filter(found -> found.link() != null)
+                    .orElseThrow(() -> ProblemCode.LINK_GONE.refused()));
+  }
+
+  private static CompletableFuture<Reply> shown(ClusterCall call, AccountQuery.FoundLink found) {
+    OneTimeLink link = found.link();
+    CompletableFuture<String> restaurant =
+        link.restaurantId() == null
+            ? CompletableFuture.completedFuture(null)
+            : call.ask(new RestaurantQuery.GetRestaurant(link.restaurantId(), call.nowMillis()))
+                .thenApply(seen -> seen.answer().restaurant().name());
+    return restaurant.thenApply(
+        name ->
+            Reply.json(
+                200,
+                new Shown(
+                    link.purpose(),
+                    link.job(),
+                    link.restaurantId(),
+                    name,
+                    found.accountName(),
+                    Rfc3339.ofMillis(link.expiresAtMillis()))));
+  }
+}

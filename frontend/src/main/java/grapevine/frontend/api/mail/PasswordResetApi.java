@@ -1,0 +1,59 @@
+package grapevine.frontend.api.mail;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.accounts.AccountApi;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.mail.AccountMail;
+import grapevine.ordering.mail.MailKeys;
+import grapevine.ordering.mail.RequestPasswordReset;
+import grapevine.ordering.text.EmailParser;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code POST /v1/password-resets}: emails a link for choosing a new password. It takes the same steps and returns the same response whether or not an email is sent. */
+record PasswordResetApi(CallHandler calls, MailKeys keys) {
+
+  void addTo(Router router) {
+    router.post("/v1/password-resets", calls.firstWrite(this::ask));
+  }
+
+  record Wanted(String name) {
+    Wanted {
+      Bounds.required("name", name, Bounds.NAME_CHARS);
+    }
+  }
+
+  private CompletableFuture<Reply> ask(ClusterCall call) {
+    Wanted body = call.body(Wanted.class);
+    String linkId = OneTimeLink.idOf(keys.resetSecret(AccountMail.taskId(call.callId())));
+    return EmailApi.own(call)
+        .thenApply(EmailApi::requireOn)
+        .thenCompose(on -> AccountApi.find(call, body.name()))
+        .thenApply(account -> account.map(Account::id).orElse(null))
+        // People type their address in place of their name, so the name is in no hash without a
+        // key.
+        .thenCompose(
+            id ->
+                ForcedCall.decide(
+                    call,
+                    "",
+                    new RequestPasswordReset(
+                        call.callId(), id, addressIn(body.name()), linkId, call.nowMillis())))
+        .thenApply(done -> Reply.json(200, Map.of("asked", true)));
+  }
+
+  /** The keyed hash of the address. Null if the text is none: then it can only be a name. */
+  private String addressIn(String typed) {
+    try {
+      return keys.hashes(EmailParser.parse(typed)).address();
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+}

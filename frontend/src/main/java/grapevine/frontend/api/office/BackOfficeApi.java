@@ -1,0 +1,123 @@
+package grapevine.frontend.api.office;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.accounts.AccountApi;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.CourierApproval;
+import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.StuckReason;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** {@code /v1/office}: lets operators search all restaurants, accounts and orders in the cluster. */
+public record BackOfficeApi(CallHandler calls, OperatorPermissions operators) {
+  /** Somebody who asks to be erased may have ordered years ago. */
+  private static final int DAYS_MAX = 3_660;
+
+  public void addTo(Router router) {
+    router
+        .get("/v1/office/restaurants", this::restaurants, "q", "cursor")
+        .get("/v1/office/accounts", this::accounts, "q", "approval", "cursor")
+        .get("/v1/office/orders", this::orders, "q", "restaurantId", "days", "cursor")
+        .get("/v1/office/stuck", this::stuck, "reason", "cursor");
+    new PaymentProblemsApi(calls, operators).addTo(router);
+    new AuditLogApi(calls, operators).addTo(router);
+  }
+
+  private record Restaurants(List<OfficeQuery.RestaurantResult> items, String nextCursor, int looked) {}
+
+  private record Accounts(@JsonUnwrapped AccountApi.Page page, int looked) {}
+
+  private record Orders(@JsonUnwrapped OrderResponse.Page page, int looked, int restaurantsLeft) {}
+
+  private CompletableFuture<Reply> restaurants(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    return answer(
+        request,
+        new OfficeQuery.SearchRestaurants(text(parameters), Paging.cursor(parameters)),
+        seen ->
+            new Restaurants(
+                seen.answer().items(), seen.answer().nextCursor(), seen.answer().looked()));
+  }
+
+  private CompletableFuture<Reply> accounts(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    CourierApproval approval = choice(parameters, "approval", CourierApproval.values()).orElse(null);
+    return answer(
+        request,
+        new OfficeQuery.SearchAccounts(text(parameters), approval, Paging.cursor(parameters)),
+        seen -> new Accounts(AccountApi.page(seen.answer().page()), seen.answer().looked()));
+  }
+
+  private CompletableFuture<Reply> orders(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    String restaurantId = parameters.text("restaurantId", Bounds.ID_CHARS).orElse(null);
+    long since =
+        calls.nowMillis() - TimeUnit.DAYS.toMillis(parameters.number("days", 1, 1, DAYS_MAX));
+    return answer(
+        request,
+        new OfficeQuery.SearchOrders(
+            text(parameters), restaurantId, since, Paging.cursor(parameters)),
+        BackOfficeApi::shown);
+  }
+
+  private CompletableFuture<Reply> stuck(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    StuckReason reason =
+        choice(parameters, "reason", StuckReason.values())
+            .orElseThrow(() -> refusal("reason", StuckReason.values()));
+    return answer(
+        request,
+        new OfficeQuery.SearchStuckOrders(reason, calls.nowMillis(), Paging.cursor(parameters)),
+        BackOfficeApi::shown);
+  }
+
+  private <A extends Answer> CompletableFuture<Reply> answer(
+      ApiRequest request, OfficeQuery<A> query, Function<ClusterCall.Seen<A>, Object> body) {
+    return calls.answer(
+        request,
+        operators.office(
+            call -> call.ask(query).thenApply(seen -> Reply.json(200, body.apply(seen)))));
+  }
+
+  private static Orders shown(ClusterCall.Seen<OfficeQuery.OrderResults> seen) {
+    OfficeQuery.OrderResults found = seen.answer();
+    return new Orders(
+        OrderResponse.of(found.page(), seen.durability()), found.looked(), found.restaurantsLeft());
+  }
+
+  private static String text(QueryParameters parameters) {
+    return parameters.text("q", Bounds.NAME_CHARS).orElse("").strip();
+  }
+
+  static <E extends Enum<E>> Optional<E> choice(
+      QueryParameters parameters, String name, E[] choices) {
+    return parameters
+        .text(name)
+        .map(
+            sent ->
+                Arrays.stream(choices)
+                    .filter(each -> each.name().equals(sent))
+                    .findFirst()
+                    .orElseThrow(() -> refusal(name, choices)));
+  }
+
+  private static RequestRefused refusal(String name, Enum<?>[] choices) {
+    return QueryParameters.refusal(name + " must be one of " + Arrays.toString(choices) + ".");
+  }
+}

@@ -1,0 +1,85 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.PaymentTerms;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The payment methods that are available for one basket.
+ *
+ * @param possible empty if the restaurant has not set any payment methods
+ * @param whyNotOnline the reason why this basket cannot be paid online; null if it can
+ */
+public record AvailablePaymentMethods(List<PaymentMethod> possible, String whyNotOnline) {
+  /**
+   * @param terms null below feature level 6
+   * @param wantedAtMillis null for as soon as possible
+   */
+  static AvailablePaymentMethods of(
+      PaymentTerms terms, Quote quote, Long wantedAtMillis, long nowMillis, boolean isPlayground) {
+    PaymentTerms known = Objects.requireNonNullElse(terms, PaymentTerms.NONE);
+    Optional<String> obstacle = known.obstacle(isPlayground);
+    if (!known.methods().contains(PaymentMethod.ONLINE) || obstacle.isPresent()) {
+      return atDoor(known, "This restaurant cannot be paid online.");
+    }
+    if (quote.totalPence() < Checkout.PENCE_MIN) {
+      return atDoor(known, "Less than " + Checkout.PENCE_MIN + "p cannot be paid online.");
+    }
+    if (wantedAtMillis != null && wantedAtMillis - nowMillis > Checkout.AHEAD_MILLIS_MAX) {
+      return atDoor(known, "An order more than six days ahead cannot be paid online.");
+    }
+    return new AvailablePaymentMethods(known.methods(), null);
+  }
+
+  static AvailablePaymentMethods onTheTelephone(PaymentTerms terms) {
+    return atDoor(
+        Objects.requireNonNullElse(terms, PaymentTerms.NONE),
+        "A telephone order cannot be paid online.");
+  }
+
+  public static AvailablePaymentMethods atDoor(PaymentTerms terms, String whyNotOnline) {
+    return new AvailablePaymentMethods(terms.atDoor(), whyNotOnline);
+  }
+
+  /** An order that names no way is always taken, and is paid at the door. */
+  boolean allows(PaymentMethod method) {
+    return method == null || possible.contains(method);
+  }
+
+  public void require(PaymentMethod method) {
+    if (!allows(method)) {
+      throw Problem.of(ProblemCode.PAYMENT_METHOD_REFUSED, refusal(method))
+          .with("paymentMethods", possible)
+          .refused();
+    }
+  }
+
+  private String refusal(PaymentMethod method) {
+    if (possible.isEmpty()) {
+      return "This restaurant has not set its payment methods. Order without paymentMethod, and pay at the door.";
+    }
+    String cause =
+        method == PaymentMethod.ONLINE
+            ? whyNotOnline
+            : "This restaurant cannot be paid " + words(method) + ".";
+    return cause
+        + " You can pay "
+        + possible.stream().map(AvailablePaymentMethods::words).collect(Collectors.joining(" or "))
+        + ".";
+  }
+
+  private static String words(PaymentMethod method) {
+    return switch (method) {
+      case CASH -> "in cash";
+      case CARD_AT_DOOR -> "by card at the door";
+      case ONLINE -> "online";
+    };
+  }
+}

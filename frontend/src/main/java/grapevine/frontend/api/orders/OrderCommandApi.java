@@ -1,0 +1,215 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.OrderTiming;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.CommandAuthorization;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderFold;
+import grapevine.ordering.orders.OrderTransition;
+import grapevine.ordering.orders.OrderTransition.Verdict;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderView;
+import grapevine.protocol.FrontEndEffect.Acknowledged;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code POST /v1/orders/{id}/{command}}: lets an order's customer, restaurant or courier change its status. {@link CommandAuthorization} decides from the current status whether the command is allowed. A concurrent command may still override this one, so the response contains {@code "settled":false}. */
+record OrderCommandApi(CallHandler calls) {
+  private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
+
+  void addTo(Router router) {
+    for (OrderCommandKind kind : OrderCommandKind.values()) {
+      if (OrderCommandKind.ofWord(kind.word()).isPresent()) {
+        router.post("/v1/orders/{id}/" + kind.word(), calls.write(call -> answer(call, kind)));
+      }
+    }
+  }
+
+  private CompletableFuture<Reply> answer(ClusterCall call, OrderCommandKind kind) {
+    CommandBody body = CommandBody.of(call.request(), kind);
+    Command command = new Command(PathIds.order(call.request()), kind, body);
+    OrderQuery.GetOrder order = new OrderQuery.GetOrder(command.orderId, call.viewer());
+    return call.watchedOrder(
+            command.orderId, found -> ruling(call, kind, found).verdict() == Verdict.LEGAL)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(
+            () ->
+                ReadRetry.ask(
+                    call, order, found -> ruling(call, kind, found).verdict() == Verdict.TOO_EARLY))
+        .thenCompose(seen -> decide(call, command, seen));
+  }
+
+  private CompletableFuture<Reply> decide(
+      ClusterCall call, Command command, Seen<OrderQuery.FoundOrder> seen) {
+    OrderQuery.FoundOrder found = seen.answer();
+    Order order = found.order();
+    if (isDeclined(command.kind, found)) {
+      Command decline = new Command(command.orderId, OrderCommandKind.DECLINE, command.body);
+      return decide(call, decline, seen);
+    }
+    if (command.kind == OrderCommandKind.CANCEL && isCorrection(call, found)) {
+      return make(call, command, found, Actor.OPERATOR);
+    }
+    CommandAuthorization ruling = ruling(call, command.kind, found);
+    return switch (ruling.verdict()) {
+      case LEGAL ->
+          isDelayKnown(command, order)
+              ? CompletableFuture.completedFuture(OrderApi.unchanged(seen))
+              : make(call, command, found, ruling.by());
+      case ALREADY_DONE -> CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+      case TOO_EARLY -> throw tooEarly(order, first(command.kind, ruling.by()));
+      case ILLEGAL_MOVE -> throw refusal(ProblemCode.ILLEGAL_MOVE, order);
+      case TOO_LATE_TO_CANCEL -> throw refusal(ProblemCode.TOO_LATE_TO_CANCEL, order);
+      case NOT_ALLOWED -> throw refusal(ProblemCode.NOT_ALLOWED, order);
+    };
+  }
+
+  /** Only an operator can change an order that is completed. */
+  static boolean isCorrection(ClusterCall call, OrderQuery.FoundOrder found) {
+    return found.exactStatus() == OrderStatus.COMPLETED
+        && call.viewer().is(Role.OPERATOR)
+        && call.level() >= FeatureLevel.SIXTH;
+  }
+
+  private static CommandAuthorization ruling(
+      ClusterCall call, OrderCommandKind kind, OrderQuery.FoundOrder found) {
+    return CommandAuthorization.of(
+        found.exactStatus(), found.order().service(), kind, actors(call, found));
+  }
+
+  /** Replica managers do not name operators, because earlier releases could not read the answer. */
+  private static List<Actor> actors(ClusterCall call, OrderQuery.FoundOrder found) {
+    List<Actor> actors = new ArrayList<>(found.actors());
+    if (call.viewer().is(Role.OPERATOR)) {
+      actors.add(Actor.OPERATOR);
+    }
+    return actors;
+  }
+
+  /**
+   * Whether a customer cancels who may still do so, because the kitchen has shortened the order.
+   */
+  private static boolean isDeclined(OrderCommandKind kind, OrderQuery.FoundOrder found) {
+    Verdict verdict =
+        OrderTransition.judge(
+            found.exactStatus(), found.order().service(), OrderCommandKind.DECLINE, Actor.CUSTOMER);
+    return kind == OrderCommandKind.CANCEL
+        && found.actors().contains(Actor.CUSTOMER)
+        && found.order().wasShortened()
+        && (verdict == Verdict.LEGAL || verdict == Verdict.ALREADY_DONE);
+  }
+
+  /** A delay does not change the status, so a repeated one is recognised by its time. */
+  private static boolean isDelayKnown(Command command, Order order) {
+    return command.kind == OrderCommandKind.DELAY
+        && Rfc3339.ofMillis(command.body.readyAtMillis()).equals(order.readyAt());
+  }
+
+  private CompletableFuture<Reply> make(
+      ClusterCall call, Command command, OrderQuery.FoundOrder found, Actor by) {
+    long now = calls.nowMillis();
+    command.body.requireReadySoon(now, found.order().wantedAt());
+    if (by == Actor.OPERATOR) {
+      command.body.requireReason();
+    }
+    boolean completes =
+        command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.COLLECT;
+    boolean endsDelivery =
+        (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
+            && call.level() >= FeatureLevel.SIXTH;
+    OrderCommand facts =
+        new OrderCommand(
+            command.orderId,
+            call.level() >= FeatureLevel.SIXTH ? null : found.customerId(),
+            by,
+            command.kind,
+            command.body.reason(),
+            now,
+            command.body.readyAtMillis(),
+            dueAt(command.kind, found.order(), now),
+            endsDelivery ? found.order().courier() : null,
+            (completes && found.order().isPaidOnline()) ? true : null);
+    boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
+    return send(call, command.kind.word(), command.body.body(), facts, isCorrection)
+        .thenCompose(
+            durability -> {
+              Order shown =
+                  OrderView.of(call.viewer(), found.actors()).show(OrderFold.after(found, facts));
+              Reply reply = Reply.json(200, OrderResponse.changed(shown, durability));
+              return facts.target().isLost()
+                  ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
+                  : CompletableFuture.completedFuture(reply);
+            });
+  }
+
+  /**
+   * Makes an event of an order, and gives its durability. A correction is forced, so that it gets
+   * its entry in the record of special rights.
+   *
+   * @param word the last part of the request's path
+   */
+  static CompletableFuture<Integer> send(
+      ClusterCall call, String word, Object body, Operation event, boolean isCorrection) {
+    Hash128 requestHash =
+        DerivedIds.requestHash(
+            OrderApi.pathOf(event.orderId()) + "/" + word,
+            Json.bytes(isCorrection ? call.salted(body) : body));
+    if (!isCorrection) {
+      return call.update(call.callId(), requestHash, event).thenApply(Acknowledged::durability);
+    }
+    return call.force(call.callId(), requestHash, event)
+        .thenApply(
+            ruled -> {
+              ForcedCall.requireDone(ruled.result());
+              return ruled.durability();
+            });
+  }
+
+  private static OrderStatus first(OrderCommandKind kind, Actor by) {
+    return OrderTransition.of(kind, by).map(OrderTransition::first).orElse(OrderStatus.ACCEPTED);
+  }
+
+  /**
+   * @param first the status from which on the command is possible
+   */
+  static RuntimeException tooEarly(Order order, OrderStatus first) {
+    String detail =
+        "It is too early for this step. The order is %s, and has to be %s first."
+            .formatted(order.status(), first.publicName());
+    return Problem.of(ProblemCode.ILLEGAL_MOVE, detail)
+        .with("orderStatus", order.status())
+        .refused();
+  }
+
+  static RuntimeException refusal(ProblemCode code, Order order) {
+    return Problem.of(code).with("orderStatus", order.status()).refused();
+  }
+
+  /** Couriers need not see an order for later as soon as it is accepted. */
+  private static Long dueAt(OrderCommandKind kind, Order order, long nowMillis) {
+    OrderTiming timing = OrderTiming.placed(order.arrival(), order.wantedAt(), nowMillis);
+    return kind == OrderCommandKind.ACCEPT && timing != null ? timing.dueAtMillis() : null;
+  }
+}

@@ -1,0 +1,74 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.places.PostcodeField;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.text.FoldedText;
+import java.util.regex.Pattern;
+
+/** Validates an order's fields before the cluster is called. Checks that depend on the restaurant are made later, when the basket is priced. */
+final class OrderValidation {
+  /** The shortest numbers that couriers can call. */
+  private static final int PHONE_DIGITS_MIN = 7;
+
+  private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+  /** Postcodes, a single letter, and what people type to get past a field; all without signs. */
+  private static final Pattern NO_HOUSE =
+      Pattern.compile(
+          "([a-z]{1,2}\\d[a-z\\d]?\\d[a-z]{2})*|[a-z]|0+|x+|na|none|null|unknown|tb[acd]|collection");
+
+  private OrderValidation() {}
+
+  static void require(OrderRequest order) {
+    requirePostcode(order.postcode());
+    if (order.service() == FulfilmentType.DELIVERY && order.deliverTo() == null) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo", "deliverTo is required for DELIVERY: the name and address.");
+    }
+    if (order.service() == FulfilmentType.DELIVERY) {
+      requireHouse(order.deliverTo().line1(), order.postcode());
+    }
+    if (order.deliverTo() != null) {
+      requirePhone(order.deliverTo().phone());
+    }
+    Long expected = order.expectedTotalPence();
+    if (expected != null && (expected < 0 || expected > Bounds.PENCE)) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/expectedTotalPence", "expectedTotalPence must be 0 to " + Bounds.PENCE + ".");
+    }
+  }
+
+  /** A missing postcode is accepted here. The quote requires one for DELIVERY. */
+  static void requirePostcode(String typed) {
+    if (typed != null && Postcode.parse(typed).isEmpty()) {
+      throw PostcodeField.problem(typed).with("pointer", "/postcode").refused();
+    }
+  }
+
+  /** Houses have names in any script, or only a number. So only what cannot be one is refused. */
+  private static void requireHouse(String line1, String postcode) {
+    String text = SIGNS.matcher(FoldedText.of(line1)).replaceAll("");
+    boolean isOutcode =
+        postcode != null && Postcode.parse(postcode).orElseThrow().outcode().equalsIgnoreCase(text);
+    if (isOutcode || NO_HOUSE.matcher(text).matches()) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo/line1",
+          "A delivery needs the number or name of the house, and the street, like 1 North Road.");
+    }
+  }
+
+  /**
+   * The number is for people, who can read "07700 900123 ext 4, or 0191 334 2000". So only a text
+   * without a number is refused.
+   */
+  private static void requirePhone(String phone) {
+    if (phone != null && phone.chars().filter(Character::isDigit).count() < PHONE_DIGITS_MIN) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo/phone", "Write a phone number with at least 7 digits, like 07700 900123.");
+    }
+  }
+}

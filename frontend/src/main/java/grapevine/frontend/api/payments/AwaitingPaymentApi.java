@@ -1,0 +1,120 @@
+package grapevine.frontend.api.payments;
+
+import grapevine.common.LruMaps;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.orders.AvailablePaymentMethods;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The endpoints for an order that is awaiting online payment: the customer can have the payment checked, or switch to paying at the door. */
+final class AwaitingPaymentApi {
+  private static final int CHECKS_MAX = 3;
+  private static final long SPAN_MILLIS = 15_000;
+  private static final int SPANS_MAX = 10_000;
+
+  private final CallHandler calls;
+  private final CardHoldChecks holds;
+
+  /** How often each order was checked, by order and span of time. */
+  private final Map<String, Integer> checks = LruMaps.map(SPANS_MAX);
+
+  AwaitingPaymentApi(CallHandler calls, CardHoldChecks holds) {
+    this.calls = calls;
+    this.holds = holds;
+  }
+
+  void addTo(Router router) {
+    router
+        .post("/v1/orders/{id}/pay-at-door", calls.write(AwaitingPaymentApi::payAtDoor))
+        .post("/v1/orders/{id}/payment/check", calls.endpoint(this::check));
+  }
+
+  record AtDoor(PaymentMethod method) {
+    AtDoor {
+      if (method == null || method == PaymentMethod.ONLINE) {
+        throw new IllegalArgumentException("method must be CASH or CARD_AT_DOOR");
+      }
+    }
+  }
+
+  private static CompletableFuture<Reply> payAtDoor(ClusterCall call) {
+    AtDoor body = call.body(AtDoor.class);
+    return own(call).thenCompose(seen -> payAtDoor(call, body, seen));
+  }
+
+  private static CompletableFuture<Reply> payAtDoor(
+      ClusterCall call, AtDoor body, Seen<OrderQuery.FoundOrder> seen) {
+    Order order = seen.answer().order();
+    if (order.payment() != null && order.payment().method() == body.method()) {
+      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+    }
+    if (seen.answer().exactStatus() != OrderStatus.AWAITING_PAYMENT) {
+      throw Problem.of(ProblemCode.ILLEGAL_MOVE, whyTooLate(seen.answer()))
+          .with("orderStatus", order.status())
+          .refused();
+    }
+    return PaymentMethodsApi.terms(call, order.restaurantId())
+        .thenCompose(
+            terms -> {
+              AvailablePaymentMethods.atDoor(terms, null).require(body.method());
+              return call.update(body, new PayAtDoor(order.id(), body.method(), call.nowMillis()));
+            })
+        .thenCompose(acknowledged -> OrderApi.changed(call));
+  }
+
+  private static String whyTooLate(OrderQuery.FoundOrder found) {
+    if (found.exactStatus().isLost()) {
+      return "This order has ended. Please order again.";
+    }
+    return found.order().isPaidOnline()
+        ? "This order has already been paid online."
+        : "This order is already set to be paid at the door.";
+  }
+
+  /** The call id names the span and the try, so the bound holds for all front ends together. */
+  private CompletableFuture<Reply> check(ClusterCall call) {
+    var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    return own(call)
+        .thenCompose(
+            seen -> {
+              Order order = seen.answer().order();
+              String span = order.id() + "/" + call.nowMillis() / SPAN_MILLIS;
+              int count =
+                  seen.answer().exactStatus() == OrderStatus.AWAITING_PAYMENT
+                      ? checks.merge(span, 1, Integer::sum)
+                      : 0;
+              boolean isAsked = count == 1 && holds.isAsked(order.id());
+              return count == 0 || count > CHECKS_MAX || isAsked
+                  ? CompletableFuture.completedFuture(OrderApi.unchanged(seen))
+                  : StripeEventApi.askProvider(call, order.id(), "check/" + span + "/" + count)
+                      .thenApply(asked -> OrderApi.unchanged(seen));
+            });
+  }
+
+  private static CompletableFuture<Seen<OrderQuery.FoundOrder>> own(ClusterCall call) {
+    return ReadRetry.ask(call, OrderApi.query(call), found -> false)
+        .thenApply(
+            seen -> {
+              if (!seen.answer().actors().contains(Actor.CUSTOMER)) {
+                throw ProblemCode.NOT_ALLOWED.refused("Only the order's customer can do this.");
+              }
+              return seen;
+            });
+  }
+}

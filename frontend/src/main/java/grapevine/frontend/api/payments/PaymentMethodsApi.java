@@ -1,0 +1,120 @@
+package grapevine.frontend.api.payments;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.PaymentTerms;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Manages the payment methods that a restaurant accepts, and the Stripe account that an operator assigns to it. Both are causal updates, so they work even when most replica managers are unreachable. */
+record PaymentMethodsApi(CallHandler calls, OperatorPermissions operators) {
+  private static final String PAYMENTS = "/v1/restaurants/{id}/payments";
+
+  void addTo(Router router) {
+    router
+        .get(PAYMENTS, calls.endpoint(this::show))
+        .put(PAYMENTS, calls.repeatableWrite(this::state))
+        .put("/v1/restaurants/{id}/stripe-account", calls.firstRepeatableWrite(this::connect));
+  }
+
+  record Methods(List<PaymentMethod> methods) {
+    Methods {
+      methods = PaymentTerms.stated(methods);
+    }
+  }
+
+  /**
+   * @param account null to take it away
+   */
+  record StripeAccount(String account) {
+    StripeAccount {
+      account = account == null || account.isBlank() ? null : account.strip();
+      // The refusal does not repeat the text: it may be a secret key that was pasted by mistake.
+      if (account != null && !account.matches("acct_\\w{1,95}")) {
+        throw new IllegalArgumentException(
+            "account must begin with acct_, as under Connected accounts in Stripe's dashboard");
+      }
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      String restaurantId,
+      List<PaymentMethod> methods,
+      boolean onlinePossible,
+      String whyNotOnline,
+      String account) {}
+
+  /** Refuses the request if there is no such restaurant. */
+  static CompletableFuture<PaymentTerms> terms(ClusterCall call, String restaurantId) {
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(
+            ready -> call.ask(new RestaurantQuery.GetRestaurant(restaurantId, call.nowMillis())))
+        .thenApply(
+            seen ->
+                Optional.ofNullable(seen.answer().payment())
+                    .orElseThrow(ProblemCode.UPGRADE_UNDER_WAY::refused));
+  }
+
+  private CompletableFuture<Reply> show(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    return terms(call, id).thenApply(terms -> reply(id, terms, call.viewer().is(Role.OPERATOR)));
+  }
+
+  private CompletableFuture<Reply> state(ClusterCall call) {
+    Methods body = call.body(Methods.class);
+    String id = PathIds.restaurant(call.request());
+    return CallerPermissions.require(call, Permission.MANAGE, id)
+        .thenCompose(
+            allowed ->
+                change(
+                    call,
+                    body,
+                    new RestaurantEdit.SetPaymentMethods(id, body.methods(), call.nowMillis())))
+        .thenApply(terms -> reply(id, terms, call.viewer().is(Role.OPERATOR)));
+  }
+
+  private CompletableFuture<Reply> connect(ClusterCall call) {
+    operators.require(call);
+    StripeAccount body = call.body(StripeAccount.class);
+    String id = PathIds.restaurant(call.request());
+    return change(
+            call, body, new RestaurantEdit.SetStripeAccount(id, body.account(), call.nowMillis()))
+        .thenApply(terms -> reply(id, terms, true));
+  }
+
+  private static CompletableFuture<PaymentTerms> change(
+      ClusterCall call, Object body, RestaurantEdit edit) {
+    return terms(call, edit.restaurantId())
+        .thenCompose(known -> call.update(body, edit))
+        .thenCompose(
+            acknowledged ->
+                call.readBack(
+                    new RestaurantQuery.GetRestaurant(edit.restaurantId(), call.nowMillis())))
+        .thenApply(
+            seen ->
+                Optional.ofNullable(seen.answer().payment())
+                    .orElseThrow(ProblemCode.OUTCOME_UNKNOWN::refused));
+  }
+
+  private Reply reply(String id, PaymentTerms terms, boolean isOperator) {
+    Optional<String> obstacle = terms.obstacle(calls.isPlayground());
+    String account = isOperator && !"".equals(terms.account()) ? terms.account() : null;
+    return Reply.json(
+        200, new Shown(id, terms.methods(), obstacle.isEmpty(), obstacle.orElse(null), account));
+  }
+}

@@ -1,0 +1,41 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code POST /v1/hours/reading}: parses opening hours typed as free text and shows how they would be saved. The page calls this while the user types, so text that cannot be parsed gets a normal response, not an error status. */
+record OpeningHoursParserApi(CallHandler calls) {
+  void addTo(Router router) {
+    router.post("/v1/hours/reading", calls.endpoint(OpeningHoursParserApi::answer));
+  }
+
+  record Typed(String line) {
+    Typed {
+      Bounds.required("line", line, Bounds.TEXT_CHARS);
+    }
+  }
+
+  /** The result of parsing: either the opening hours or the reason why parsing failed. The other field is null. */
+  private record Reading(Map<String, List<List<String>>> hours, String issue) {}
+
+  private static CompletableFuture<Reply> answer(ClusterCall call) {
+    return CompletableFuture.completedFuture(Reply.json(200, read(call.body(Typed.class).line())));
+  }
+
+  private static Reading read(String line) {
+    try {
+      return new Reading(
+          new RestaurantSettingsRequest.Hours(line, null, null).onto(OpeningHours.never()).toTemplate(), null);
+    } catch (RequestRefused refused) {
+      return new Reading(null, refused.problem().detail());
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.orders.AffectedOrders;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.text.WeeklyHoursParser;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Lets a restaurant's staff and operators manage its dishes, opening hours, pause and delivery terms. The first query of each request also checks the caller's permissions. Each {@code PUT} replaces one setting, so the idempotency key is optional. The response shows the setting after the change. */
+record RestaurantSettingsApi(CallHandler calls) {
+  private static final String ITEMS = "/v1/restaurants/{id}/menu/items";
+  private static final String ITEM = ITEMS + "/{itemId}";
+
+  void addTo(Router router) {
+    router
+        .get(ITEMS, request -> shown(request, RestaurantSettingsApi::dishes))
+        .post(ITEMS, calls.write(this::add))
+        .get(ITEM, request -> shown(request, kitchen -> dish(request, kitchen)))
+        .put(ITEM, calls.repeatableWrite(this::editDish))
+        .put(ITEM + "/availability", calls.repeatableWrite(this::switchDish))
+        .get("/v1/restaurants/{id}/hours", request -> shown(request, RestaurantSettingsApi::hours))
+        .put("/v1/restaurants/{id}/hours", calls.repeatableWrite(this::setHours))
+        .get("/v1/restaurants/{id}/pause", request -> shown(request, RestaurantSettingsApi::pause))
+        .put("/v1/restaurants/{id}/pause", calls.repeatableWrite(this::setPause))
+        .get("/v1/restaurants/{id}/terms", request -> shown(request, RestaurantSettingsApi::terms))
+        .put("/v1/restaurants/{id}/terms", calls.repeatableWrite(this::setTerms))
+        .get("/v1/restaurants/{id}/listed", request -> shown(request, RestaurantSettingsApi::listed));
+  }
+
+  private CompletableFuture<Reply> shown(ApiRequest request, Function<RestaurantConfiguration, Object> part) {
+    String restaurantId = PathIds.restaurant(request);
+    return calls.answer(
+        request,
+        call ->
+            kitchen(call, restaurantId).thenApply(kitchen -> Reply.json(200, part.apply(kitchen))));
+  }
+
+  private CompletableFuture<Reply> add(ClusterCall call) {
+    DishRequest body = call.body(DishRequest.class);
+    String restaurantId = PathIds.restaurant(call.request());
+    String itemId = DerivedIds.dishId(call.callId());
+    return kitchen(call, restaurantId, Permission.MANAGE)
+        .thenCompose(
+            kitchen -> {
+              // A retry must succeed even if the menu is full by now.
+              if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= Bounds.DISHES_ADDED) {
+                throw ProblemCode.MENU_FULL.refused();
+              }
+              DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
+              RestaurantEdit edit = new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
+              return make(call, body, edit);
+            })
+        .thenApply(
+            kitchen ->
+                Reply.json(201, requireDish(kitchen, itemId))
+                    .with("Location", call.request().path() + "/" + itemId));
+  }
+
+  private CompletableFuture<Reply> editDish(ClusterCall call) {
+    return set(
+        call,
+        Permission.MANAGE,
+        DishRequest.class,
+        (body, kitchen) -> {
+          ConfiguredDish dish = dish(call.request(), kitchen);
+          DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
+          return new RestaurantEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
+        },
+        kitchen -> dish(call.request(), kitchen));
+  }
+
+  private CompletableFuture<Reply> switchDish(ClusterCall call) {
+    return set(
+        call,
+        Permission.COOK,
+        RestaurantSettingsRequest.Availability.class,
+        (body, kitchen) ->
+            new RestaurantEdit.SetDishAvailability(
+                kitchen.restaurantId(),
+                dish(call.request(), kitchen).id(),
+                body.inStock(),
+                now(),
+                body.untilMillis(kitchen.hours(), now())),
+        kitchen -> dish(call.request(), kitchen));
+  }
+
+  private CompletableFuture<Reply> setHours(ClusterCall call) {
+    return change(
+            call,
+            Permission.MANAGE,
+            RestaurantSettingsRequest.Hours.class,
+            (body, kitchen) ->
+                new RestaurantEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
+        .thenCompose(
+            kitchen -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
+  }
+
+  private CompletableFuture<Reply> setPause(ClusterCall call) {
+    return change(
+            call,
+            Permission.COOK,
+            RestaurantSettingsRequest.Pause.class,
+            (body, kitchen) -> {
+              long at = now();
+              return new RestaurantEdit.SetPause(
+                  kitchen.restaurantId(), body.untilMillis(kitchen.hours(), at), at);
+            })
+        .thenCompose(
+            kitchen ->
+                affected(call, kitchen).afterPause(pause(kitchen), kitchen.pausedUntilMillis()));
+  }
+
+  private AffectedOrders affected(ClusterCall call, RestaurantConfiguration kitchen) {
+    return new AffectedOrders(call, kitchen.restaurantId(), now());
+  }
+
+  private CompletableFuture<Reply> setTerms(ClusterCall call) {
+    return set(
+        call,
+        Permission.MANAGE,
+        RestaurantSettingsRequest.Terms.class,
+        (body, kitchen) -> {
+          body.check();
+          return new RestaurantEdit.SetTerms(
+              kitchen.restaurantId(),
+              body.minimumOrderPence(),
+              body.bands(),
+              now(),
+              body.toZones(kitchen.terms().zones()));
+        },
+        RestaurantSettingsApi::terms);
+  }
+
+  /** Builds the edit from the request and the restaurant's current settings. */
+  private interface Plan<T> {
+    RestaurantEdit of(T body, RestaurantConfiguration kitchen);
+  }
+
+  private <T> CompletableFuture<Reply> set(
+      ClusterCall call,
+      Permission needed,
+      Class<T> type,
+      Plan<T> plan,
+      Function<RestaurantConfiguration, Object> part) {
+    return change(call, needed, type, plan)
+        .thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
+  }
+
+  private <T> CompletableFuture<RestaurantConfiguration> change(
+      ClusterCall call, Permission needed, Class<T> type, Plan<T> plan) {
+    T body = call.body(type);
+    return kitchen(call, PathIds.restaurant(call.request()), needed)
+        .thenCompose(kitchen -> make(call, body, plan.of(body, kitchen)));
+  }
+
+  /** The restaurant as it is run now. Only those who run it get an answer. */
+  static CompletableFuture<RestaurantConfiguration> kitchen(ClusterCall call, String restaurantId) {
+    CallerPermissions.requireAccount(call);
+    return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.viewer()))
+        .thenApply(seen -> seen.answer().kitchen().at(call.nowMillis()));
+  }
+
+  static CompletableFuture<RestaurantConfiguration> kitchen(
+      ClusterCall call, String restaurantId, Permission needed) {
+    return kitchen(call, restaurantId)
+        .thenCompose(
+            kitchen ->
+                CallerPermissions.require(call, needed, restaurantId).thenApply(allowed -> kitchen));
+  }
+
+  /** Makes the edit and returns the new settings, which may include somebody else's edit. */
+  private CompletableFuture<RestaurantConfiguration> make(ClusterCall call, Object body, RestaurantEdit edit) {
+    return call.update(body, edit)
+        .thenCompose(
+            acknowledged ->
+                kitchen(call, edit.restaurantId())
+                    // The edit is written, so "nothing was changed" would be wrong.
+                    .exceptionallyCompose(
+                        failure ->
+                            CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused())));
+  }
+
+  private long now() {
+    return calls.nowMillis();
+  }
+
+  private static ConfiguredDish dish(ApiRequest request, RestaurantConfiguration kitchen) {
+    return requireDish(kitchen, request.capture(1));
+  }
+
+  private static ConfiguredDish requireDish(RestaurantConfiguration kitchen, String itemId) {
+    return kitchen.dish(itemId).orElseThrow(() -> ProblemCode.ITEM_UNKNOWN.refused());
+  }
+
+  private static Map<String, Object> dishes(RestaurantConfiguration kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("items", kitchen.dishes());
+    shown.put("added", kitchen.added());
+    shown.put("addedMax", Bounds.DISHES_ADDED);
+    return shown;
+  }
+
+  private static Map<String, Object> hours(RestaurantConfiguration kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("hours", kitchen.hours().toTemplate());
+    shown.put("line", WeeklyHoursParser.written(kitchen.hours().toTemplate()));
+    shown.put("dates", kitchen.hours().datesToTemplate());
+    shown.put("lastOrdersMinutes", kitchen.hours().lastOrdersMinutes());
+    return shown;
+  }
+
+  private static Map<String, Object> pause(RestaurantConfiguration kitchen) {
+    Long until = kitchen.pausedUntilMillis();
+    Map<String, Object> shown = of(kitchen);
+    shown.put("until", until == null ? null : Rfc3339.ofMillis(until));
+    return shown;
+  }
+
+  private static Map<String, Object> terms(RestaurantConfiguration kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("minimumOrderPence", kitchen.terms().minimumOrderPence());
+    shown.put("bands", kitchen.terms().bands());
+    shown.put("radiusMetres", kitchen.terms().radiusMetres());
+    shown.put("zones", kitchen.terms().zones());
+    return shown;
+  }
+
+  private static Map<String, Object> listed(RestaurantConfiguration kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("listed", kitchen.listed() == null);
+    return shown;
+  }
+
+  private static Map<String, Object> of(RestaurantConfiguration kitchen) {
+    Map<String, Object> shown = new LinkedHashMap<>();
+    shown.put("restaurantId", kitchen.restaurantId());
+    return shown;
+  }
+}

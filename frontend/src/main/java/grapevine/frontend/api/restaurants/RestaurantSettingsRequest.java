@@ -1,0 +1,226 @@
+package grapevine.frontend.api.restaurants;
+
+import static grapevine.frontend.api.restaurants.EditRefused.unless;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.DeliveryTerms.Band;
+import grapevine.ordering.restaurants.DeliveryTerms.Zone;
+import grapevine.ordering.text.HoursParser;
+import grapevine.ordering.text.WeeklyHoursParser;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The bodies of requests that change a restaurant's settings, and their validation. */
+public final class RestaurantSettingsRequest {
+  private static final String HOURS = "/hours";
+  private static final String DATES = "/dates";
+
+  /** Until the first opening of the next day. */
+  private static final String TOMORROW = "TOMORROW";
+
+  private RestaurantSettingsRequest() {}
+
+  /**
+   * @param until when a dish that has run out is back: a time, {@link #TOMORROW}, or null if it is
+   *     switched by hand
+   */
+  record Availability(@JsonProperty(required = true) boolean inStock, String until) {
+    Long untilMillis(OpeningHours hours, long nowMillis) {
+      return inStock ? null : RestaurantSettingsRequest.untilMillis(until, hours, nowMillis);
+    }
+  }
+
+  /**
+   * Hours like {@code {"mon-thu": [["17:00", "00:30"]]}}. A day's spans can also be one text, as
+   * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. So can the whole week; see {@link
+   * WeeklyHoursParser}. Days that are left out are closed.
+   *
+   * @param dates like {@code {"2026-12-25": []}}; left out if they stay as they are
+   * @param lastOrdersMinutes how long before closing; 0 for none, left out if it stays as it is
+   */
+  public record Hours(Object hours, Map<String, Object> dates, Integer lastOrdersMinutes) {
+    public OpeningHours onto(OpeningHours now) {
+      Map<String, List<List<String>>> special =
+          dates == null ? now.datesToTemplate() : template(DATES, dates);
+      special.keySet().forEach(Hours::requireDate);
+      unless(
+          special.size() <= Bounds.SPECIAL_DATES,
+          DATES,
+          "There can be at most " + Bounds.SPECIAL_DATES + " dates with special hours. Remove the dates that have passed.");
+      int last = lastOrdersMinutes == null ? lastOrders(now) : lastOrdersMinutes;
+      unless(
+          last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
+          "/lastOrdersMinutes",
+          "This value must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
+      return read(DATES, () -> parsed().with(special, last == 0 ? null : last));
+    }
+
+    private static int lastOrders(OpeningHours now) {
+      return now.lastOrdersMinutes() == null ? 0 : now.lastOrdersMinutes();
+    }
+
+    private static void requireDate(String date) {
+      try {
+        Rfc3339.toDate(date);
+      } catch (DateTimeException e) {
+        throw ProblemCode.EDIT_INVALID.refusedAt(DATES, "Write dates like 2026-12-25.");
+      }
+    }
+
+    private static Map<String, List<List<String>>> template(String pointer, Map<?, ?> sent) {
+      Map<String, List<List<String>>> template = new LinkedHashMap<>();
+      sent.forEach(
+          (days, spans) -> template.put(days.toString(), spansOf(pointer, days.toString(), spans)));
+      return template;
+    }
+
+    private OpeningHours parsed() {
+      OpeningHours parsed = read(HOURS, () -> OpeningHours.ofTemplate(week()));
+      for (List<OpeningHours.Span> day : parsed.week()) {
+        unless(
+            day.size() <= Bounds.SPANS_A_DAY,
+            HOURS,
+            "A day can have at most " + Bounds.SPANS_A_DAY + " opening periods.");
+      }
+      Optional<String> overlap = parsed.overlappingDay();
+      unless(overlap.isEmpty(), HOURS, "Two opening periods overlap on " + overlap.orElse("no day") + ".");
+      return parsed;
+    }
+
+    private Map<String, List<List<String>>> week() {
+      if (hours instanceof String line) {
+        return WeeklyHoursParser.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
+      }
+      unless(
+          hours instanceof Map<?, ?> days && !days.isEmpty(),
+          HOURS,
+          "List the days when the restaurant opens.");
+      return template(HOURS, (Map<?, ?>) hours);
+    }
+
+    private static List<List<String>> spansOf(String parent, String days, Object sent) {
+      String pointer = parent + "/" + days.replace("~", "~0").replace("/", "~1");
+      if (sent instanceof String typed) {
+        return read(pointer, () -> HoursParser.spans(typed));
+      }
+      unless(
+          sent instanceof List<?> list && list.size() <= Bounds.SPANS_A_DAY,
+          pointer,
+          "A day's hours must be a list of at most " + Bounds.SPANS_A_DAY + " opening periods, or a string.");
+      List<List<String>> spans = new ArrayList<>();
+      for (Object span : (List<?>) sent) {
+        String pointerOfSpan = pointer + "/" + spans.size();
+        unless(
+            span instanceof List<?> times
+                && times.size() == 2
+                && times.stream().allMatch(String.class::isInstance),
+            pointerOfSpan,
+            "An opening period must be a start time and an end time, such as [\"17:00\", \"00:30\"].");
+        List<?> times = (List<?>) span;
+        spans.add(
+            read(
+                pointerOfSpan,
+                () -> HoursParser.span((String) times.get(0), (String) times.get(1))));
+      }
+      return spans;
+    }
+
+    /** The reader's messages are written for people. */
+    private static <T> T read(String pointer, Supplier<T> reader) {
+      try {
+        return reader.get();
+      } catch (IllegalArgumentException e) {
+        throw ProblemCode.EDIT_INVALID.refusedAt(pointer, e.getMessage());
+      }
+    }
+  }
+
+  /** The body of a request to pause ordering. The field is required; null ends the pause. */
+  record Pause(@JsonProperty(required = true) String until) {
+    Long untilMillis(OpeningHours hours, long nowMillis) {
+      return RestaurantSettingsRequest.untilMillis(until, hours, nowMillis);
+    }
+  }
+
+  private static Long untilMillis(String until, OpeningHours hours, long nowMillis) {
+    if (until == null) {
+      return null;
+    }
+    if (until.equals(TOMORROW)) {
+      Optional<Long> opening = hours.openingTomorrow(nowMillis);
+      unless(opening.isPresent(), "/until", "The restaurant has no upcoming opening time. Set the opening hours first.");
+      return opening.get();
+    }
+    long millis;
+    try {
+      millis = Rfc3339.toMillis(until);
+    } catch (DateTimeException e) {
+      throw ProblemCode.EDIT_INVALID.refusedAt(
+          "/until", "This value must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
+    }
+    unless(
+        millis > nowMillis && millis <= nowMillis + TimeUnit.DAYS.toMillis(Bounds.PAUSE_DAYS),
+        "/until",
+        "This time must be within the next " + Bounds.PAUSE_DAYS + " days.");
+    return millis;
+  }
+
+  /**
+   * @param zones fees and minimum by distance; left out if they stay as they are
+   */
+  record Terms(Long minimumOrderPence, List<Band> bands, List<Zone> zones) {
+
+    List<Zone> toZones(List<Zone> now) {
+      if (zones == null) {
+        return now;
+      }
+      unless(
+          zones.size() <= Bounds.FEE_BANDS,
+          "/zones",
+          "There can be at most " + Bounds.FEE_BANDS + " delivery zones.");
+
+      for (int i = 0; i < zones.size(); i++) {
+        Zone zone = zones.get(i);
+        String pointer = "/zones/" + i;
+        unless(zone != null, pointer, "A delivery zone needs fromMetres, a fee and a minimum order.");
+        EditRefused.pence(pointer + "/extraFeePence", zone.extraFeePence());
+        EditRefused.pence(pointer + "/minimumOrderPence", zone.minimumOrderPence());
+        int before = i == 0 ? 0 : zones.get(i - 1).fromMetres();
+        unless(
+            zone.fromMetres() > before && zone.fromMetres() <= Bounds.DELIVERY_METRES,
+            pointer + "/fromMetres",
+            "This distance must be greater than in the previous zone.");
+      }
+      return zones;
+    }
+
+    void check() {
+      EditRefused.pence("/minimumOrderPence", minimumOrderPence);
+      unless(
+          bands != null && !bands.isEmpty() && bands.size() <= Bounds.FEE_BANDS,
+          "/bands",
+          "Enter 1 to " + Bounds.FEE_BANDS + " delivery fee bands.");
+      for (int i = 0; i < bands.size(); i++) {
+        Band band = bands.get(i);
+        String pointer = "/bands/" + i;
+        unless(band != null, pointer, "A delivery fee band needs minimumAmountPence and feePence.");
+        EditRefused.pence(pointer + "/minimumAmountPence", band.minimumAmountPence());
+        EditRefused.pence(pointer + "/feePence", band.feePence());
+        unless(
+            i == 0 || band.minimumAmountPence() > bands.get(i - 1).minimumAmountPence(),
+            pointer + "/minimumAmountPence",
+            "This amount must be greater than in the previous band.");
+      }
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package grapevine.frontend.api.webhooks;
+
+import grapevine.common.net.OutboundDestination;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
+import grapevine.ordering.webhooks.WebhookQuery;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code /v1/address-exceptions}: the allowlist of destinations that webhooks may call even though they are not public HTTPS addresses. */
+record WebhookAllowlistApi(CallHandler calls, OperatorPermissions operators) {
+  private static final String PATH = "/v1/address-exceptions";
+
+  void addTo(Router router) {
+    router.get(PATH, calls.endpoint(this::show)).put(PATH, calls.firstRepeatableWrite(this::set));
+  }
+
+  record Exceptions(List<String> addresses) {
+    Exceptions {
+      Bounds.present("addresses", addresses);
+      addresses = Bounds.list("addresses", addresses, SetAddressAllowlist.COUNT_MAX);
+    }
+  }
+
+  private CompletableFuture<Reply> show(ClusterCall call) {
+    operators.require(call);
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(
+            ready ->
+                call.show(
+                    new WebhookQuery.GetAddressAllowlist(),
+                    found -> new Exceptions(found.addresses())));
+  }
+
+  private CompletableFuture<Reply> set(ClusterCall call) {
+    operators.require(call);
+    List<String> typed = call.body(Exceptions.class).addresses;
+    Set<String> clean = new LinkedHashSet<>();
+    for (int i = 0; i < typed.size(); i++) {
+      try {
+        clean.add(OutboundDestination.exception(typed.get(i)));
+      } catch (IllegalArgumentException e) {
+        throw ProblemCode.FIELD_INVALID.refusedAt(
+            "/addresses/" + i, "Address exception " + (i + 1) + " is not valid. " + e.getMessage());
+      }
+    }
+    SetAddressAllowlist operation = new SetAddressAllowlist(List.copyOf(clean));
+    return ForcedCall.decide(call, operation, operation)
+        .thenCompose(done -> call.readBack(new WebhookQuery.GetAddressAllowlist()))
+        .thenApply(seen -> Reply.json(200, new Exceptions(seen.answer().addresses())));
+  }
+}

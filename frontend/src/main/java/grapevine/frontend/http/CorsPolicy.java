@@ -1,0 +1,57 @@
+package grapevine.frontend.http;
+
+import java.util.function.Predicate;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+
+/** Adds CORS headers for pages served by the cluster's other front ends, so that a page can fail over to this front end when its own has failed (ADR 19). All other origins are refused, and cookies are never allowed. */
+record CorsPolicy(Predicate<String> isFrontEnd) {
+  private static final String METHODS = "GET, HEAD, POST, PUT, DELETE";
+  private static final String ASKED_HEADERS =
+      "Authorization, Causal-Token, Content-Type, Grapevine-Guest, Idempotency-Key, Last-Event-ID,"
+          + " X-Grapevine-Trace";
+  private static final String READABLE_HEADERS =
+      "Causal-Token, Grapevine-Guest, X-Grapevine-Trace, Retry-After, Location,"
+          + " Idempotent-Replayed";
+
+  /** How long browsers may cache the answer to a preflight request. */
+  private static final String PREFLIGHT_SECONDS = "600";
+
+  /**
+   * The page that a request comes from.
+   *
+   * @param origin empty if no CORS headers are needed: for programs, for this front end's own
+   *     pages, and for origins that are not allowed
+   */
+  record Asker(String origin, boolean isPreflight) {
+    private static final Asker NOBODY = new Asker("", false);
+
+    Reply readable(Reply reply) {
+      return origin.isEmpty()
+          ? reply
+          : reply
+              .with(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN.asString(), origin)
+              .with(HttpHeader.ACCESS_CONTROL_EXPOSE_HEADERS.asString(), READABLE_HEADERS)
+              .with(HttpHeader.VARY.asString(), HttpHeader.ORIGIN.asString());
+    }
+  }
+
+  Asker asker(Request request) {
+    String origin = request.getHeaders().get(HttpHeader.ORIGIN);
+    if (origin == null || !isFrontEnd.test(origin)) {
+      return Asker.NOBODY;
+    }
+    boolean isPreflight =
+        request.getMethod().equals("OPTIONS")
+            && request.getHeaders().contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD);
+    return new Asker(origin, isPreflight);
+  }
+
+  /** The answer to a preflight request. */
+  static Reply allowed() {
+    return Reply.empty(204)
+        .with(HttpHeader.ACCESS_CONTROL_ALLOW_METHODS.asString(), METHODS)
+        .with(HttpHeader.ACCESS_CONTROL_ALLOW_HEADERS.asString(), ASKED_HEADERS)
+        .with(HttpHeader.ACCESS_CONTROL_MAX_AGE.asString(), PREFLIGHT_SECONDS);
+  }
+}

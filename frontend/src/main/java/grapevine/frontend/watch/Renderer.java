@@ -1,8 +1,0 @@
-package grapevine.frontend.watch;
-
-import grapevine.ordering.orders.Order;
-
-/** Renders an order as the JSON that clients receive. */
-public interface Renderer {
-  byte[] render(Order order, int durability);
-}

@@ -12,7 +12,6 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.MailKeys;
@@ -22,15 +21,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -42,6 +40,7 @@ class EveryOperationTest {
   private static final Pattern ROUTE =
       Pattern.compile(
           "grapevine_http_requests_total\\{.*method=\"([A-Z]+)\".*route=\"([^\"]+)\".*");
+  private static final Pattern PARAMETERS = Pattern.compile("parameters of this path are: ([^.]*)");
   private static final String[] OPERATOR = {
     "Grapevine-Credential", RunningFrontEnd.KEY.linkCredential()
   };
@@ -98,26 +97,29 @@ class EveryOperationTest {
     assertThat(routes).isEqualTo(declared);
   }
 
-  /** An endpoint lists its query parameters when it refuses an unknown one. */
   @Test
-  void every_endpoint_accepts_the_query_parameters_that_the_contract_declares() {
-    Map<String, Set<String>> declared = new TreeMap<>();
-    Map<String, Set<String>> accepted = new TreeMap<>();
+  void every_endpoint_accepts_the_query_parameters_that_the_contract_declares() throws IOException {
+    SoftAssertions softly = new SoftAssertions();
     for (Operation operation : Contract.shipped().operations()) {
-      Set<String> names = operation.parameters("query").keySet();
-      if (names.isEmpty() && !operation.declares(ProblemCode.PARAMETER_INVALID)) {
-        continue;
-      }
-      String path = operation.path().replaceAll("\\{[^}]*\\}", "x") + "?unknown=1";
-      RequestBody body = operation.method().equals("GET") ? null : RequestBody.create(new byte[0]);
-      HttpAnswer refusal =
-          frontEnd.send(frontEnd.request(path).method(operation.method(), body).build());
-      String listed = refusal.text("detail").replaceFirst(".*are: ([^.]*).*", "$1");
-      declared.put(operation.toString(), names);
-      accepted.put(
-          operation.toString(), listed.equals("none") ? Set.of() : Set.of(listed.split(", ")));
+      softly
+          .assertThat(acceptedParameters(operation))
+          .as(operation.toString())
+          .containsExactlyInAnyOrderElementsOf(operation.parameters("query").keySet());
     }
-    assertThat(accepted).containsAllEntriesOf(declared);
+    softly.assertAll();
+  }
+
+  /** An endpoint that has query parameters lists them when it refuses an unknown one. */
+  private List<String> acceptedParameters(Operation operation) throws IOException {
+    String path = operation.path().replaceAll("\\{[^}]*\\}", "x") + "?unknown=1";
+    RequestBody body = operation.method().equals("GET") ? null : RequestBody.create(new byte[0]);
+    Request request = frontEnd.request(path).method(operation.method(), body).build();
+    try (Response response = frontEnd.uncheckedClient().newCall(request).execute()) {
+      Matcher listed = PARAMETERS.matcher(response.code() == 400 ? response.body().string() : "");
+      return listed.find() && !listed.group(1).equals("none")
+          ? List.of(listed.group(1).split(", "))
+          : List.of();
+    }
   }
 
   @Test

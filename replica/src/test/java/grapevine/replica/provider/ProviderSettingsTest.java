@@ -27,7 +27,7 @@ class ProviderSettingsTest {
   void only_plain_http_urls_are_taken(String url) {
     assertThatThrownBy(() -> ProviderSettings.url("--fsa-url", url))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("--fsa-url is http");
+        .hasMessageStartingWith("--fsa-url must consist of http");
   }
 
   @ParameterizedTest

@@ -74,7 +74,7 @@ await() { # name, log, command that succeeds when it has started
 }
 
 start_tier() { # redis|postgresql port store-port
-  spawn "$1" "$1-tier" "${java[@]}" grapevine.benchmark.tier.TierMain "$1" --port "$2" --store "$host:$3"
+  spawn "$1" "$1-tier" "${java[@]}" grapevine.benchmark.tier.BaselineMain "$1" --port "$2" --store "$host:$3"
   await "the HTTP service on top of $1" "$1-tier" is_listening "$2"
 }
 

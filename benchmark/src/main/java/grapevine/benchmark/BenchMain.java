@@ -207,7 +207,7 @@ public final class BenchMain implements Callable<Integer> {
       settings.frontEnds().forEach(frontEnd -> api.requireReady(frontEnd.url()));
       return body != null
           ? List.of(Files.readAllBytes(body))
-          : new Baskets(api, settings.frontEnds().get(0).url(), postcode).bodies();
+          : new BasketFinder(api, settings.frontEnds().get(0).url(), postcode).bodies();
     }
   }
 

@@ -99,7 +99,7 @@ public final class CityCommand implements Callable<Integer> {
   }
 
   private void open(FrontEndApi api) throws InterruptedException {
-    City city = new City(dishes);
+    SyntheticCity city = new SyntheticCity(dishes);
     ExecutorService owners = Executors.newFixedThreadPool(OWNERS);
     try {
       List<Future<?>> opened = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class CityCommand implements Callable<Integer> {
     }
   }
 
-  private void open(FrontEndApi api, City city, int number) {
+  private void open(FrontEndApi api, SyntheticCity city, int number) {
     FrontEndApi.Caller owner = api.new Caller(System.getenv("GRAPEVINE_SESSION"));
     JsonNode opened = owner.send("POST", frontEnd + "/v1/restaurants", city.profile(number));
     String restaurant = frontEnd + "/v1/restaurants/" + opened.path("restaurantId").asText();
@@ -134,13 +134,13 @@ public final class CityCommand implements Callable<Integer> {
     questions.put("best rated first", "&sort=rating");
     questions.put("a cuisine", "&cuisine=thai");
     questions.put("a dish of many", "&q=" + encoded("lamb curry"));
-    questions.put("a dish of one", "&q=" + City.special(1));
+    questions.put("a dish of one", "&q=" + SyntheticCity.special(1));
     questions.put("a dish of nobody", "&q=xylophone");
     return questions;
   }
 
   private Map<String, Object> measure(FrontEndApi api, String name, String question) {
-    String url = frontEnd + "/v1/restaurants?postcode=" + encoded(City.POSTCODE) + question;
+    String url = frontEnd + "/v1/restaurants?postcode=" + encoded(SyntheticCity.POSTCODE) + question;
     FrontEndApi.Caller customer = api.new Caller(null);
     long[] nanos = new long[requests];
     int items = 0;

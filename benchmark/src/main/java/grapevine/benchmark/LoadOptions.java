@@ -2,7 +2,7 @@ package grapevine.benchmark;
 
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.load.LoadSettings;
-import grapevine.benchmark.load.Mix;
+import grapevine.benchmark.load.RequestMix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ public final class LoadOptions {
         "place: new orders. read: every customer reads their newest order, with their token.",
         "mixed: half of each. Default: ${DEFAULT-VALUE}"
       })
-  private Mix mix;
+  private RequestMix mix;
 
   @Option(
       names = "--duration",

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.standin.Signature;
+import grapevine.standin.StripeSignature;
 import grapevine.stripe.StripeEvents;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -34,6 +34,6 @@ class ForeignSignatureTest {
     byte[] changed = new String(body, UTF_8).replace("\"o1\"", "\"o2\"").getBytes(UTF_8);
     assertThatThrownBy(() -> events.check(changed, signature, signedAtMillis))
         .isInstanceOf(StripeEvents.Refused.class);
-    assertThat(Signature.header(SECRET, body, signedAtMillis)).isEqualTo(signature);
+    assertThat(StripeSignature.header(SECRET, body, signedAtMillis)).isEqualTo(signature);
   }
 }

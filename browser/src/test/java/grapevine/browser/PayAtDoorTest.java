@@ -3,7 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
-import grapevine.standin.Mishaps;
+import grapevine.standin.StripeFaults;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +45,7 @@ class PayAtDoorTest {
 
   @AfterEach
   void heal() {
-    cluster.stripe().mishaps().heal();
+    cluster.stripe().faults().heal();
   }
 
   @Test
@@ -183,7 +183,7 @@ class PayAtDoorTest {
   }
 
   private void orderOnlineWhileStripeIsDown() {
-    cluster.stripe().mishaps().setService(Mishaps.Service.DOWN);
+    cluster.stripe().faults().setService(StripeFaults.Service.DOWN);
     customer.hurry("setTimeout", Customer.PAYING_MILLIS);
     toCheckout();
     customer.type("#deliver-note", "No onions");

@@ -11,11 +11,11 @@ record Basket(int quantity, long totalPence) {
   private static final String ITEM = "classic-beef-burger";
 
   /** Asks for the price. */
-  static Call quote(int quantity) {
-    return Call.ask("/v1/quotes", Json.bytes(basket(quantity)));
+  static FrontEndRequest quote(int quantity) {
+    return FrontEndRequest.ask("/v1/quotes", Json.bytes(basket(quantity)));
   }
 
-  static Basket quoted(int quantity, Outcome quote) {
+  static Basket quoted(int quantity, AttemptOutcome quote) {
     return new Basket(quantity, quote.body().path("totalPence").asLong());
   }
 
@@ -36,7 +36,7 @@ record Basket(int quantity, long totalPence) {
     return Json.bytes(order);
   }
 
-  /** Describes the order in the same form as {@link ShownOrder}, so that both can be compared. */
+  /** Describes the order in the same form as {@link ReturnedOrder}, so that both can be compared. */
   String facts() {
     return facts(RESTAURANT, ITEM, quantity, totalPence);
   }

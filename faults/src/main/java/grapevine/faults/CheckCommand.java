@@ -40,7 +40,7 @@ abstract class CheckCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try {
       return check() ? WELL : WRONG;
-    } catch (CannotRun e) {
+    } catch (CannotRunException e) {
       spec.commandLine().getErr().println(spec.name() + ": " + e.getMessage());
       return WRONG;
     }

@@ -1,7 +1,7 @@
 package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.faults.Outcome.Kind;
+import grapevine.faults.AttemptOutcome.Kind;
 import grapevine.simulator.history.HistoryEvent.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,13 +17,13 @@ final class ClientSession {
 
   private final String name;
   private final List<String> others;
-  private final Supplier<Household> home;
+  private final Supplier<MultiSessionCustomer> home;
   private final RetryingClient client;
   private final List<Basket> baskets;
   private final Findings findings;
   private final Random random;
   private final List<String> known = new ArrayList<>();
-  private Household household;
+  private MultiSessionCustomer household;
 
   /**
    * @param others the other sessions of the household
@@ -32,7 +32,7 @@ final class ClientSession {
   ClientSession(
       String name,
       List<String> others,
-      Supplier<Household> home,
+      Supplier<MultiSessionCustomer> home,
       RetryingClient client,
       List<Basket> baskets,
       Findings findings,
@@ -67,7 +67,7 @@ final class ClientSession {
   }
 
   private void switchHousehold() {
-    Household now = home.get();
+    MultiSessionCustomer now = home.get();
     if (now != household) {
       household = now;
       known.clear();
@@ -78,7 +78,7 @@ final class ClientSession {
     Basket basket = baskets.get(random.nextInt(baskets.size()));
     String order = household.nextOrder(name);
     int position = household.beginsToPlace(name, order, basket.facts());
-    Outcome outcome = ask(Call.write("/v1/orders", basket.orderBody(order), order));
+    AttemptOutcome outcome = ask(FrontEndRequest.write("/v1/orders", basket.orderBody(order), order));
     if (writeEnds(position, order, outcome)) {
       remember(order);
     }
@@ -89,13 +89,13 @@ final class ClientSession {
     if (id.isEmpty() || !household.claimCancellation(order)) {
       return;
     }
-    String write = ShownOrder.cancellationOf(order);
+    String write = ReturnedOrder.cancellationOf(order);
     int position = household.beginsToCancel(name, order);
     String path = "/v1/orders/" + id.get() + "/cancel";
-    writeEnds(position, write, ask(Call.write(path, NO_REASON, write)));
+    writeEnds(position, write, ask(FrontEndRequest.write(path, NO_REASON, write)));
   }
 
-  private boolean writeEnds(int position, String write, Outcome outcome) {
+  private boolean writeEnds(int position, String write, AttemptOutcome outcome) {
     if (outcome.isDone() && !isPromised(outcome.body())) {
       household.ends(name, position, Result.INFO, List.of(), outcome.token());
       household.acknowledgedOnOneDisk(write);
@@ -103,7 +103,7 @@ final class ClientSession {
     }
     if (outcome.isDone()) {
       household.ends(
-          name, position, Result.OK, List.of(ShownOrder.of(outcome.body())), outcome.token());
+          name, position, Result.OK, List.of(ReturnedOrder.of(outcome.body())), outcome.token());
       household.acknowledged(write);
       return true;
     }
@@ -124,11 +124,11 @@ final class ClientSession {
       return;
     }
     int position = household.beginsToRead(name, List.of(order));
-    Outcome outcome = ask(Call.get("/v1/orders/" + id.get()));
+    AttemptOutcome outcome = ask(FrontEndRequest.get("/v1/orders/" + id.get()));
     if (outcome.isUnknownOrder()) {
       readEnds(position, outcome, List.of());
     } else if (outcome.isDone()) {
-      readEnds(position, outcome, List.of(ShownOrder.of(outcome.body())));
+      readEnds(position, outcome, List.of(ReturnedOrder.of(outcome.body())));
     } else {
       readFails(position, "read of " + order, outcome);
     }
@@ -136,9 +136,9 @@ final class ClientSession {
 
   private void list() throws InterruptedException {
     int position = household.beginsToRead(name, List.of());
-    Outcome outcome = ask(Call.get("/v1/orders?limit=20"));
+    AttemptOutcome outcome = ask(FrontEndRequest.get("/v1/orders?limit=20"));
     if (outcome.isDone()) {
-      List<ShownOrder> shown = ShownOrder.page(outcome.body());
+      List<ReturnedOrder> shown = ReturnedOrder.page(outcome.body());
       readEnds(position, outcome, shown);
       shown.stream().limit(3).forEach(order -> remember(order.name()));
     } else {
@@ -146,7 +146,7 @@ final class ClientSession {
     }
   }
 
-  private void readEnds(int position, Outcome outcome, List<ShownOrder> shown) {
+  private void readEnds(int position, AttemptOutcome outcome, List<ReturnedOrder> shown) {
     JsonNode items = outcome.body().path("items");
     if (isPromised(items.isEmpty() ? outcome.body() : items.path(0))) {
       findings.reads.increment();
@@ -162,7 +162,7 @@ final class ClientSession {
     return findings.isPromised(order.path("durability").asInt(Integer.MAX_VALUE));
   }
 
-  private void readFails(int position, String what, Outcome outcome) {
+  private void readFails(int position, String what, AttemptOutcome outcome) {
     if (outcome.kind() == Kind.REFUSED) {
       refusedWrongly(what, outcome);
     }
@@ -176,12 +176,12 @@ final class ClientSession {
   }
 
   /** Reports a refusal as a violation, because these customers send only valid requests. */
-  private void refusedWrongly(String what, Outcome outcome) {
+  private void refusedWrongly(String what, AttemptOutcome outcome) {
     findings.violation(
         "refused: " + what + ": " + outcome.code() + " " + outcome.body().path("detail").asText());
   }
 
-  private Outcome ask(Call call) throws InterruptedException {
+  private AttemptOutcome ask(FrontEndRequest call) throws InterruptedException {
     return client.call(call.from(Optional.of(household.guest()), household.token(name)));
   }
 

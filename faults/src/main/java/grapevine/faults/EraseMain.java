@@ -45,9 +45,9 @@ public final class EraseMain extends CheckCommand {
   boolean check() throws InterruptedException {
     require(load.control != null, "--control is required, because nothing else ends the load");
     require(Files.isDirectory(rounds), "--rounds must be a directory");
-    Settings settings = load.settings(this, 1, 0, 0, ATTEMPT_TIMEOUT, false);
+    ConsistencySettings settings = load.settings(this, 1, 0, 0, ATTEMPT_TIMEOUT, false);
     EraseFindings findings =
-        new EraseRun(settings, new MarkSearch(data), rounds, () -> Stage.in(load.control))
+        new EraseRun(settings, new PersonalDataSearch(data), rounds, () -> RunStage.in(load.control))
             .go(credential(data.resolve("cluster.key")), load.progressFile()::write);
     print(findings.lines(load.atLeast));
     return findings.isGood(load.atLeast);

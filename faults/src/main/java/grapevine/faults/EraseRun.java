@@ -30,32 +30,32 @@ final class EraseRun {
   private static final long LOOK_EVERY_MILLIS = 50;
   private static final String RESTAURANT = "/v1/restaurants/" + Basket.RESTAURANT;
 
-  private final Settings settings;
+  private final ConsistencySettings settings;
   private final FrontEndCalls calls;
-  private final MarkSearch search;
+  private final PersonalDataSearch search;
   private final Path rounds;
-  private final Supplier<Stage> stage;
+  private final Supplier<RunStage> stage;
   private final EraseFindings findings = new EraseFindings();
   private final AtomicInteger numbers = new AtomicInteger();
-  private final List<MarkedPerson> erased = new ArrayList<>();
-  private final Queue<MarkedPerson> kept = new ConcurrentLinkedQueue<>();
-  private final Racer kitchen;
-  private final Call takings;
+  private final List<TraceableCustomer> erased = new ArrayList<>();
+  private final Queue<TraceableCustomer> kept = new ConcurrentLinkedQueue<>();
+  private final ApiUser kitchen;
+  private final FrontEndRequest takings;
   private JsonNode sums;
 
   /**
    * @param rounds as in {@link EraseMain}
    */
-  EraseRun(Settings settings, MarkSearch search, Path rounds, Supplier<Stage> stage) {
+  EraseRun(ConsistencySettings settings, PersonalDataSearch search, Path rounds, Supplier<RunStage> stage) {
     this.settings = settings;
     this.calls = new FrontEndCalls(settings.timeout());
     this.search = search;
     this.rounds = rounds;
     this.stage = stage;
-    this.kitchen = racer(settings.frontEnds());
+    this.kitchen = user(settings.frontEnds());
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
     this.takings =
-        Call.get(RESTAURANT + "/takings?from=" + today.minusDays(1) + "&to=" + today.plusDays(2));
+        FrontEndRequest.get(RESTAURANT + "/takings?from=" + today.minusDays(1) + "&to=" + today.plusDays(2));
   }
 
   /**
@@ -63,11 +63,11 @@ final class EraseRun {
    * @param progress gets the number of erased people
    */
   EraseFindings go(String credential, LongConsumer progress) throws InterruptedException {
-    Shop.takeOver(kitchen, CheckCommand.newRun(), credential, calls);
+    PaymentTestRestaurant.takeOver(kitchen, CheckCommand.newRun(), credential, calls);
     Map<String, Object> voucher =
-        Map.of("code", MarkedPerson.VOUCHER, "discountPence", 100, "limit", 100_000);
+        Map.of("code", TraceableCustomer.VOUCHER, "discountPence", 100, "limit", 100_000);
     kitchen.prepare(
-        Call.write("/v1/vouchers", Json.bytes(voucher), "erase-voucher").as(credential),
+        FrontEndRequest.write("/v1/vouchers", Json.bytes(voucher), "erase-voucher").as(credential),
         "the voucher");
     sums = sums(kitchen);
     awaitEqual();
@@ -76,7 +76,7 @@ final class EraseRun {
     street.setDaemon(true);
     street.start();
     int round = 1;
-    while (stage.get() != Stage.READ_BACK) {
+    while (stage.get() != RunStage.READ_BACK) {
       if (Files.exists(rounds.resolve(Integer.toString(round)))) {
         play(round++);
         progress.accept(findings.erased());
@@ -93,8 +93,8 @@ final class EraseRun {
   }
 
   private Void passBy() throws InterruptedException {
-    while (stage.get() == Stage.LOAD) {
-      MarkedPerson person = newPerson();
+    while (stage.get() == RunStage.LOAD) {
+      TraceableCustomer person = newPerson();
       person.order();
       kept.add(person);
       TimeUnit.MILLISECONDS.sleep(1_000 / settings.rate());
@@ -103,19 +103,19 @@ final class EraseRun {
   }
 
   private void play(int round) throws InterruptedException {
-    List<MarkedPerson> people = new ArrayList<>();
+    List<TraceableCustomer> people = new ArrayList<>();
     for (int i = 0; i < 2 * ERASED_A_ROUND; i++) {
-      MarkedPerson person = newPerson();
+      TraceableCustomer person = newPerson();
       person.dine(kitchen, i % 2 == 0, calls);
       people.add(person);
     }
-    List<MarkedPerson> leaving = people.subList(0, ERASED_A_ROUND);
+    List<TraceableCustomer> leaving = people.subList(0, ERASED_A_ROUND);
     kept.addAll(people.subList(ERASED_A_ROUND, people.size()));
     // If the search missed them now, it would prove nothing later.
     awaitOnAllDisks(leaving);
     sums = sums(kitchen);
     List<String> erasures = new ArrayList<>();
-    for (MarkedPerson person : leaving) {
+    for (TraceableCustomer person : leaving) {
       erasures.add(person.askToBeErased());
     }
     awaitComplete(erasures, round);
@@ -126,18 +126,18 @@ final class EraseRun {
   }
 
   private void awaitComplete(List<String> erasures, int round) throws InterruptedException {
-    Racer stranger = racer(settings.frontEnds());
+    ApiUser stranger = user(settings.frontEnds());
     List<String> open = new ArrayList<>(erasures);
     long began = System.nanoTime();
     while (!open.isEmpty()) {
       for (String id : List.copyOf(open)) {
-        JsonNode erasure = stranger.ask(Call.get("/v1/erasures/" + id)).outcome().body();
+        JsonNode erasure = stranger.ask(FrontEndRequest.get("/v1/erasures/" + id)).outcome().body();
         String now = erasure.path("stage").asText("UNKNOWN");
         announce(rounds.resolve(round + "." + now));
         if (now.equals("COMPLETE")) {
           open.remove(id);
         } else if (isLate(began)) {
-          throw new CannotRun("an erasure does not complete: " + erasure);
+          throw new CannotRunException("an erasure does not complete: " + erasure);
         }
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -148,32 +148,32 @@ final class EraseRun {
     try {
       Files.writeString(file, "");
     } catch (IOException e) {
-      throw new CannotRun("cannot write " + file + ": " + e.getMessage());
+      throw new CannotRunException("cannot write " + file + ": " + e.getMessage());
     }
   }
 
   private void searchForErased() {
-    Map<String, MarkedPerson> owners = byMark(erased);
-    MarkSearch.find(List.copyOf(owners.keySet()), search.data())
+    Map<String, TraceableCustomer> owners = byMark(erased);
+    PersonalDataSearch.find(List.copyOf(owners.keySet()), search.data())
         .forEach(
             (mark, file) -> findings.foundAgain(owners.get(mark).name(), mark + " in " + file));
   }
 
   /** A row can move from one file to another during a search, so it searches again. */
-  private void awaitOnAllDisks(Collection<MarkedPerson> people) throws InterruptedException {
+  private void awaitOnAllDisks(Collection<TraceableCustomer> people) throws InterruptedException {
     long began = System.nanoTime();
     for (Path member : search.members()) {
-      Map<String, MarkedPerson> missing = byMark(people);
+      Map<String, TraceableCustomer> missing = byMark(people);
       do {
-        missing.keySet().removeAll(MarkSearch.find(List.copyOf(missing.keySet()), member).keySet());
+        missing.keySet().removeAll(PersonalDataSearch.find(List.copyOf(missing.keySet()), member).keySet());
         TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
       } while (!missing.isEmpty() && !isLate(began));
       missing.forEach((mark, person) -> findings.lost(person.name(), mark + " at " + member));
     }
   }
 
-  private static Map<String, MarkedPerson> byMark(Collection<MarkedPerson> people) {
-    Map<String, MarkedPerson> owners = new TreeMap<>();
+  private static Map<String, TraceableCustomer> byMark(Collection<TraceableCustomer> people) {
+    Map<String, TraceableCustomer> owners = new TreeMap<>();
     people.forEach(person -> person.marks().forEach(mark -> owners.put(mark, person)));
     return owners;
   }
@@ -183,18 +183,18 @@ final class EraseRun {
     searchForErased();
     awaitOnAllDisks(kept);
     for (String frontEnd : settings.readBack()) {
-      Racer owner = racer(List.of(frontEnd)).as(kitchen);
-      for (MarkedPerson person : erased) {
+      ApiUser owner = user(List.of(frontEnd)).as(kitchen);
+      for (TraceableCustomer person : erased) {
         person.readErased(owner, frontEnd, findings);
       }
-      for (MarkedPerson person : kept) {
-        person.readKept(racer(List.of(frontEnd)), frontEnd, findings);
+      for (TraceableCustomer person : kept) {
+        person.readKept(user(List.of(frontEnd)), frontEnd, findings);
       }
       requireSameSums(owner, "at " + frontEnd);
     }
   }
 
-  private void requireSameSums(Racer owner, String where) throws InterruptedException {
+  private void requireSameSums(ApiUser owner, String where) throws InterruptedException {
     JsonNode now = sums(owner);
     if (!now.equals(sums)) {
       findings.lost("the takings", "takings " + where + ": " + now + ", and before: " + sums);
@@ -202,14 +202,14 @@ final class EraseRun {
   }
 
   /** Leaves out what counts open orders, because passers-by add to these. */
-  private JsonNode sums(Racer owner) throws InterruptedException {
+  private JsonNode sums(ApiUser owner) throws InterruptedException {
     JsonNode all = owner.prepare(takings, "the takings").deepCopy();
     all.findParents("open").forEach(sum -> ((ObjectNode) sum).remove(List.of("open", "money")));
     return all;
   }
 
   private void awaitEqual() throws InterruptedException {
-    if (new Convergence(calls, settings).await().isEmpty()) {
+    if (new ConvergenceWait(calls, settings).await().isEmpty()) {
       findings.violation("the replica managers did not become equal in time");
     }
   }
@@ -218,11 +218,11 @@ final class EraseRun {
     return System.nanoTime() - beganNanos > settings.convergence().toNanos();
   }
 
-  private MarkedPerson newPerson() {
-    return new MarkedPerson(racer(settings.frontEnds()), numbers.incrementAndGet());
+  private TraceableCustomer newPerson() {
+    return new TraceableCustomer(user(settings.frontEnds()), numbers.incrementAndGet());
   }
 
-  private Racer racer(List<String> frontEnds) {
-    return new Racer(calls, frontEnds, 0, settings.patience());
+  private ApiUser user(List<String> frontEnds) {
+    return new ApiUser(calls, frontEnds, 0, settings.patience());
   }
 }

@@ -106,25 +106,25 @@ public final class FaultsMain extends CheckCommand {
     require(names >= 0, "--names must not be negative");
     Duration timeout = Duration.ofSeconds(Math.min(load.patience, 2));
     long chosen = seed == null ? System.nanoTime() : seed;
-    Settings settings = load.settings(this, sessions, names, chosen, timeout, doDisksFail);
+    ConsistencySettings settings = load.settings(this, sessions, names, chosen, timeout, doDisksFail);
     long began = System.nanoTime();
     Runtime.getRuntime().addShutdownHook(new Thread(this::endBySignal, "on-signal"));
-    Report report =
-        new Run(settings, load.atLeast, () -> stage(began), load.progressFile()::write).go();
+    ConsistencyReport report =
+        new ConsistencyRun(settings, load.atLeast, () -> stage(began), load.progressFile()::write).go();
     print(isJson ? List.of(report.json()) : report.lines());
     return report.isGood();
   }
 
-  private Stage stage(long beganNanos) {
+  private RunStage stage(long beganNanos) {
     if (isStopping) {
-      return Stage.READ_BACK;
+      return RunStage.READ_BACK;
     }
     if (load.control != null && Files.exists(load.control)) {
-      return Stage.in(load.control);
+      return RunStage.in(load.control);
     }
     boolean isOver =
         seconds != null && System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(seconds);
-    return isOver ? Stage.READ_BACK : Stage.LOAD;
+    return isOver ? RunStage.READ_BACK : RunStage.LOAD;
   }
 
   /** Waits until the result is printed, because the process ends together with this hook. */

@@ -3,7 +3,7 @@ package grapevine.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.common.Json;
-import grapevine.faults.Outcome.Kind;
+import grapevine.faults.AttemptOutcome.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -42,7 +42,7 @@ class FrontEndCalls {
             .build();
   }
 
-  Outcome send(String frontEnd, Call call) throws InterruptedException {
+  AttemptOutcome send(String frontEnd, FrontEndRequest call) throws InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(frontEnd + call.path())).timeout(timeout);
     call.headers().forEach(request::header);
@@ -58,26 +58,26 @@ class FrontEndCalls {
       return judge(call, answer.get(timeout.toMillis() + BODY_MILLIS, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       answer.cancel(true);
-      return Outcome.withoutAnswer(lost(call), "answer cut short");
+      return AttemptOutcome.withoutAnswer(lost(call), "answer cut short");
     } catch (ExecutionException e) {
       return withoutAnswer(call, e.getCause());
     }
   }
 
-  private static Outcome withoutAnswer(Call call, Throwable cause) {
+  private static AttemptOutcome withoutAnswer(FrontEndRequest call, Throwable cause) {
     if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
-      return Outcome.withoutAnswer(Kind.NOT_TAKEN, "no connection");
+      return AttemptOutcome.withoutAnswer(Kind.NOT_TAKEN, "no connection");
     }
-    return Outcome.withoutAnswer(
+    return AttemptOutcome.withoutAnswer(
         lost(call),
         cause instanceof HttpTimeoutException ? "no answer in time" : "connection lost");
   }
 
-  private static Kind lost(Call call) {
+  private static Kind lost(FrontEndRequest call) {
     return call.isWrite() ? Kind.UNKNOWN : Kind.NOT_TAKEN;
   }
 
-  private static Outcome judge(Call call, HttpResponse<byte[]> response) {
+  private static AttemptOutcome judge(FrontEndRequest call, HttpResponse<byte[]> response) {
     int status = response.statusCode();
     JsonNode body = parse(response.body());
     boolean isWellFormed = body.isObject();
@@ -91,13 +91,13 @@ class FrontEndCalls {
     } else {
       kind = status >= 500 || status == 408 ? lost(call) : Kind.REFUSED;
     }
-    return new Outcome(
+    return new AttemptOutcome(
         kind,
         status,
         isWellFormed ? body.path("code").asText("HTTP_" + status) : "not an answer",
         body,
-        response.headers().firstValue(Call.TOKEN),
-        response.headers().firstValue(Call.GUEST));
+        response.headers().firstValue(FrontEndRequest.TOKEN),
+        response.headers().firstValue(FrontEndRequest.GUEST));
   }
 
   private static JsonNode parse(byte[] bytes) {

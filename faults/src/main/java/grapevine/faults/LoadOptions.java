@@ -71,8 +71,8 @@ final class LoadOptions {
           "fail with fewer writes, paid orders or erased people (default: ${DEFAULT-VALUE})")
   long atLeast;
 
-  /** Checks the options. {@code timeout} limits one try; the others are as in {@link Settings}. */
-  Settings settings(
+  /** Checks the options. {@code timeout} limits one try; the others are as in {@link ConsistencySettings}. */
+  ConsistencySettings settings(
       CheckCommand command,
       int sessions,
       int names,
@@ -84,7 +84,7 @@ final class LoadOptions {
     command.require(convergence >= 1, "--convergence must be at least 1");
     command.requireUrls(frontEnds);
     command.requireUrls(readBack);
-    return new Settings(
+    return new ConsistencySettings(
         frontEnds,
         readBack.isEmpty() ? frontEnds : readBack,
         sessions,

@@ -63,11 +63,11 @@ public final class PayMain extends CheckCommand {
     require(load.control != null, "--control is required, because nothing else ends the load");
     require(stripeUrl.matches("http://[^\\s/]+"), "give --stripe-url as http://HOST:PORT");
     require(Files.isDirectory(refunds), "--refunds must be a directory");
-    Settings settings = load.settings(this, CUSTOMERS, 0, 0, ATTEMPT_TIMEOUT, false);
+    ConsistencySettings settings = load.settings(this, CUSTOMERS, 0, 0, ATTEMPT_TIMEOUT, false);
     StandInClient standIn = new StandInClient(stripeUrl, key(), settings.patience());
-    FrontEndCalls calls = new AnnouncedRefunds(settings.timeout(), refunds);
+    FrontEndCalls calls = new RefundSignallingClient(settings.timeout(), refunds);
     PayReport report =
-        new PayRun(settings, calls, standIn, () -> Stage.in(load.control))
+        new PayRun(settings, calls, standIn, () -> RunStage.in(load.control))
             .go(credential(clusterKey), load.atLeast, load.progressFile()::write);
     print(report.lines());
     return report.isGood();
@@ -77,7 +77,7 @@ public final class PayMain extends CheckCommand {
     try {
       return SecretFile.lines(stripeKey, "--stripe-key-file").get(0);
     } catch (IllegalArgumentException e) {
-      throw new CannotRun(e.getMessage());
+      throw new CannotRunException(e.getMessage());
     }
   }
 }

@@ -18,28 +18,28 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tests online payments on a running cluster. Customers run one {@link Story} after another. When the cluster is idle again, the run reconciles the payments. */
+/** Tests online payments on a running cluster. Customers run one {@link PaymentScenario} after another. When the cluster is idle again, the run reconciles the payments. */
 final class PayRun {
   private static final Logger LOG = LoggerFactory.getLogger(PayRun.class);
-  private static final List<Story> STORIES = List.of(Story.values());
+  private static final List<PaymentScenario> STORIES = List.of(PaymentScenario.values());
   private static final long LOOK_EVERY_MILLIS = 50;
 
   /** Longer than a member waits before it takes over the action of another. */
   private static final long QUIET_MILLIS = 2 * OutboxSettings.STANDARD.takeOverMillis();
 
-  private final Settings settings;
+  private final ConsistencySettings settings;
   private final FrontEndCalls calls;
   private final StandInClient standIn;
-  private final Supplier<Stage> stage;
+  private final Supplier<RunStage> stage;
   private final String run = CheckCommand.newRun();
   private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
   private final AtomicInteger visits = new AtomicInteger();
   private final AtomicLong paid = new AtomicLong();
   private final BlockingQueue<String> violations = new ArrayBlockingQueue<>(Findings.LISTED_MAX);
 
-  private record Ended(Told told, Racer customer) {}
+  private record Ended(ObservedPayment told, ApiUser customer) {}
 
-  PayRun(Settings settings, FrontEndCalls calls, StandInClient standIn, Supplier<Stage> stage) {
+  PayRun(ConsistencySettings settings, FrontEndCalls calls, StandInClient standIn, Supplier<RunStage> stage) {
     this.settings = settings;
     this.calls = calls;
     this.standIn = standIn;
@@ -51,19 +51,19 @@ final class PayRun {
    * @param progress gets the number of paid orders many times a second
    */
   PayReport go(String credential, long atLeast, LongConsumer progress) throws InterruptedException {
-    Racer owner = racer(settings.frontEnds(), 0);
-    Shop shop = Shop.open(standIn, owner, run, credential, calls, settings.patience());
+    ApiUser owner = user(settings.frontEnds(), 0);
+    PaymentTestRestaurant shop = PaymentTestRestaurant.open(standIn, owner, run, credential, calls, settings.patience());
     awaitEqual();
     try (HistoryFile history = new HistoryFile(settings.history())) {
       List<Thread> threads = new ArrayList<>();
       for (int i = 0; i < settings.sessions(); i++) {
-        Racer kitchen = racer(settings.frontEnds(), i).as(owner);
+        ApiUser kitchen = user(settings.frontEnds(), i).as(owner);
         threads.add(new Thread(() -> visit(shop, kitchen, history), "customer-" + i));
       }
       threads.forEach(Thread::start);
-      while (stage.get() != Stage.READ_BACK || threads.stream().anyMatch(Thread::isAlive)) {
+      while (stage.get() != RunStage.READ_BACK || threads.stream().anyMatch(Thread::isAlive)) {
         if (violations.remainingCapacity() == 0) {
-          throw new CannotRun("too many payment scenarios were aborted; the first: " + violations.peek());
+          throw new CannotRunException("too many payment scenarios were aborted; the first: " + violations.peek());
         }
         progress.accept(paid.get());
         TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -72,18 +72,18 @@ final class PayRun {
     return judgeAtRest(atLeast);
   }
 
-  private void visit(Shop shop, Racer kitchen, HistoryFile history) {
+  private void visit(PaymentTestRestaurant shop, ApiUser kitchen, HistoryFile history) {
     long pauseMillis = 1_000L * settings.sessions() / settings.rate();
-    while (stage.get() == Stage.LOAD) {
+    while (stage.get() == RunStage.LOAD) {
       int number = visits.getAndIncrement();
-      Story story = STORIES.get(number % STORIES.size());
-      Racer customer = racer(settings.frontEnds(), number / STORIES.size() + number);
-      Visit visit = new Visit(shop, customer, kitchen, run + "-" + number, pauseMillis);
+      PaymentScenario scenario = STORIES.get(number % STORIES.size());
+      ApiUser customer = user(settings.frontEnds(), number / STORIES.size() + number);
+      PaymentScenarioRun visit = new PaymentScenarioRun(shop, customer, kitchen, run + "-" + number, pauseMillis);
       try {
-        visit.play(story);
+        visit.play(scenario);
       } catch (InterruptedException | RuntimeException e) {
-        violations.offer(story + " broke off: " + e);
-        LOG.error("{} broke off: {}", story, e.toString());
+        violations.offer(scenario + " broke off: " + e);
+        LOG.error("{} broke off: {}", scenario, e.toString());
       }
       visit
           .told()
@@ -91,7 +91,7 @@ final class PayRun {
               told -> {
                 ended.add(new Ended(told, customer));
                 paid.addAndGet(told.wasPaid() ? 1 : 0);
-                history.add(story.name(), run, number, told.toString(), Optional.empty());
+                history.add(scenario.name(), run, number, told.toString(), Optional.empty());
               });
     }
   }
@@ -107,7 +107,7 @@ final class PayRun {
       Optional<JsonNode> before = standIn.callsAtRest();
       TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS);
       List<Payment> ledger = standIn.ledger();
-      MoneyJudge judge = new MoneyJudge(ended.stream().map(Ended::told).toList(), ledger);
+      PaymentReconciler judge = new PaymentReconciler(ended.stream().map(Ended::told).toList(), ledger);
       boolean isLast =
           !violations.isEmpty() || System.nanoTime() - began > settings.convergence().toNanos();
       if (isLast || (judge.isGood() && isStill(before))) {
@@ -127,11 +127,11 @@ final class PayRun {
     return before.isPresent() && before.equals(standIn.callsAtRest());
   }
 
-  private void readBack(MoneyJudge judge) throws InterruptedException {
+  private void readBack(PaymentReconciler judge) throws InterruptedException {
     for (String frontEnd : settings.readBack()) {
       for (Ended order : ended) {
-        Racer customer = racer(List.of(frontEnd), 0).as(order.customer());
-        Outcome read = customer.ask(Call.get("/v1/orders/" + order.told().orderId())).outcome();
+        ApiUser customer = user(List.of(frontEnd), 0).as(order.customer());
+        AttemptOutcome read = customer.ask(FrontEndRequest.get("/v1/orders/" + order.told().orderId())).outcome();
         if (!read.isKnown()) {
           violations.offer(frontEnd + " cannot be read after the load: " + read.code());
           break;
@@ -143,12 +143,12 @@ final class PayRun {
   }
 
   private void awaitEqual() throws InterruptedException {
-    if (new Convergence(calls, settings).await().isEmpty()) {
+    if (new ConvergenceWait(calls, settings).await().isEmpty()) {
       violations.offer("the replica managers did not become equal in time");
     }
   }
 
-  private Racer racer(List<String> frontEnds, int first) {
-    return new Racer(calls, frontEnds, first, settings.patience());
+  private ApiUser user(List<String> frontEnds, int first) {
+    return new ApiUser(calls, frontEnds, first, settings.patience());
   }
 }

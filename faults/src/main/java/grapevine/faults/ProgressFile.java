@@ -26,7 +26,7 @@ final class ProgressFile {
       Files.move(written, path, StandardCopyOption.ATOMIC_MOVE);
       lastWritten = number;
     } catch (IOException e) {
-      throw new CannotRun("cannot write " + path + ": " + e.getMessage());
+      throw new CannotRunException("cannot write " + path + ": " + e.getMessage());
     }
   }
 }

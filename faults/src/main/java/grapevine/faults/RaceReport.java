@@ -23,7 +23,7 @@ record RaceReport(List<Row> rows, List<String> wrong) {
    * @param retries retries of all clients together
    */
   record Row(
-      Prize prize,
+      ContestedResource prize,
       long winners,
       long told,
       long unclear,
@@ -35,17 +35,17 @@ record RaceReport(List<Row> rows, List<String> wrong) {
     }
   }
 
-  static RaceReport of(List<Contestant> contestants, List<String> wrong) {
+  static RaceReport of(List<RaceClient> raceClients, List<String> wrong) {
     List<Row> rows = new ArrayList<>();
-    for (Prize prize : Prize.values()) {
+    for (ContestedResource prize : ContestedResource.values()) {
       List<Answer> all =
-          contestants.stream().map(contestant -> contestant.answer(prize)).filter(Objects::nonNull).toList();
-      rows.add(row(prize, all, contestants.size()));
+          raceClients.stream().map(raceClient -> raceClient.answer(prize)).filter(Objects::nonNull).toList();
+      rows.add(row(prize, all, raceClients.size()));
     }
     return new RaceReport(rows, wrong);
   }
 
-  private static Row row(Prize prize, List<Answer> all, int clients) {
+  private static Row row(ContestedResource prize, List<Answer> all, int clients) {
     long winners = all.stream().filter(answer -> answer.outcome().isDone()).count();
     long losers = all.stream().filter(answer -> prize.isLostBy(answer.outcome())).count();
     List<Long> millis = all.stream().map(Answer::millis).sorted().toList();

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.faults.requests.Caller;
-import grapevine.faults.requests.Traffic;
-import grapevine.faults.requests.TrafficReport;
+import grapevine.faults.requests.RequestFuzzer;
+import grapevine.faults.requests.FuzzReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,9 +79,9 @@ public final class RequestsMain extends CheckCommand {
         "--requests must be at least 1, --connections from 1 to " + CONNECTIONS_MAX);
     requireUrls(frontEnds);
     FrontEndCalls calls = new FrontEndCalls(TIMEOUT);
-    JsonNode contract = done(calls, Call.get("/openapi.json")).body();
-    TrafficReport report =
-        new Traffic(frontEnds, contract, callers(calls)).send(requests, seed, connections);
+    JsonNode contract = done(calls, FrontEndRequest.get("/openapi.json")).body();
+    FuzzReport report =
+        new RequestFuzzer(frontEnds, contract, callers(calls)).send(requests, seed, connections);
     print(report.lines());
     return report.isGood();
   }
@@ -104,14 +104,14 @@ public final class RequestsMain extends CheckCommand {
         Json.mapper().createObjectNode().put("name", name).put("password", PASSWORD);
     byte[] login = Json.bytes(account);
     byte[] signUp = Json.bytes(account.put("role", role));
-    done(calls, Call.write("/v1/accounts", signUp, role + "-" + run).as(credential(clusterKey)));
-    return done(calls, Call.ask("/v1/sessions", login)).body().path("session").asText();
+    done(calls, FrontEndRequest.write("/v1/accounts", signUp, role + "-" + run).as(credential(clusterKey)));
+    return done(calls, FrontEndRequest.ask("/v1/sessions", login)).body().path("session").asText();
   }
 
-  private Outcome done(FrontEndCalls calls, Call call) throws InterruptedException {
-    Outcome outcome = calls.send(frontEnds.get(0), call);
+  private AttemptOutcome done(FrontEndCalls calls, FrontEndRequest call) throws InterruptedException {
+    AttemptOutcome outcome = calls.send(frontEnds.get(0), call);
     if (!outcome.isDone()) {
-      throw new CannotRun(call.path() + " failed: " + outcome.code());
+      throw new CannotRunException(call.path() + " failed: " + outcome.code());
     }
     return outcome;
   }

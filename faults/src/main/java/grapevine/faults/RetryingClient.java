@@ -1,6 +1,6 @@
 package grapevine.faults;
 
-import grapevine.faults.Outcome.Kind;
+import grapevine.faults.AttemptOutcome.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,15 +13,15 @@ final class RetryingClient {
   private final FrontEndCalls calls;
   private final List<String> frontEnds;
   private final Duration patience;
-  private final AnswerTimes times;
+  private final ResponseTimes times;
   private int preferred;
 
   /** The last attempt at a call, and whether an earlier one may have had an effect. */
-  record Answer(Outcome outcome, int retries, long millis, boolean mayHaveHappened) {}
+  record Answer(AttemptOutcome outcome, int retries, long millis, boolean mayHaveHappened) {}
 
   /** Creates a client whose calls are not part of the measurement. */
   RetryingClient(FrontEndCalls calls, List<String> frontEnds, int preferred, Duration patience) {
-    this(calls, frontEnds, preferred, patience, new AnswerTimes());
+    this(calls, frontEnds, preferred, patience, new ResponseTimes());
   }
 
   RetryingClient(
@@ -29,7 +29,7 @@ final class RetryingClient {
       List<String> frontEnds,
       int preferred,
       Duration patience,
-      AnswerTimes times) {
+      ResponseTimes times) {
     this.calls = calls;
     this.frontEnds = frontEnds;
     this.preferred = preferred % frontEnds.size();
@@ -41,7 +41,7 @@ final class RetryingClient {
     preferred = (preferred + 1) % frontEnds.size();
   }
 
-  Outcome call(Call call) throws InterruptedException {
+  AttemptOutcome call(FrontEndRequest call) throws InterruptedException {
     Answer answer = ask(call, calls);
     // If an earlier try may have had an effect, a refusal does not prove that it had none.
     return answer.mayHaveHappened && !answer.outcome.isDone()
@@ -49,12 +49,12 @@ final class RetryingClient {
         : answer.outcome;
   }
 
-  Answer ask(Call call, FrontEndCalls by) throws InterruptedException {
+  Answer ask(FrontEndRequest call, FrontEndCalls by) throws InterruptedException {
     long began = System.nanoTime();
     boolean mayHaveHappened = false;
     long pause = FIRST_PAUSE_MILLIS;
     for (int tries = 1; ; tries++) {
-      Outcome outcome = by.send(frontEnds.get(preferred), call);
+      AttemptOutcome outcome = by.send(frontEnds.get(preferred), call);
       long nanos = System.nanoTime() - began;
       Answer answer = new Answer(outcome, tries - 1, nanos / 1_000_000, mayHaveHappened);
       if (outcome.isKnown()) {

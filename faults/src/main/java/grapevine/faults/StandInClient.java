@@ -29,7 +29,7 @@ final class StandInClient {
   /** Presses the button. A page that is closed by now takes no money, and that is no error. */
   void pay(String page) throws InterruptedException {
     if (!page.startsWith(url + "/")) {
-      throw new CannotRun(page + " is not a page of the stand-in; see --stripe-url of replica");
+      throw new CannotRunException(page + " is not a page of the stand-in; see --stripe-url of replica");
     }
     send(
         HttpRequest.newBuilder(URI.create(page))
@@ -60,11 +60,11 @@ final class StandInClient {
       HttpResponse<String> answer =
           http.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() >= 400) {
-        throw new CannotRun("the stand-in answers " + answer.statusCode() + ": " + answer.body());
+        throw new CannotRunException("the stand-in answers " + answer.statusCode() + ": " + answer.body());
       }
       return answer.body();
     } catch (IOException e) {
-      throw new CannotRun("the stand-in at " + url + " does not answer: " + e);
+      throw new CannotRunException("the stand-in at " + url + " does not answer: " + e);
     }
   }
 }

@@ -34,6 +34,6 @@ class RaceReportTest {
   }
 
   private static Row row(long winners, long told, long unclear) {
-    return new Row(Prize.PORTION, winners, told, unclear, 0, 5, 9);
+    return new Row(ContestedResource.PORTION, winners, told, unclear, 0, 5, 9);
   }
 }

@@ -1,8 +1,8 @@
 package grapevine.simulator;
 
-import grapevine.simulator.Campaign.Progress;
-import grapevine.simulator.Campaign.Result;
-import grapevine.simulator.Campaign.Violation;
+import grapevine.simulator.SeedCampaign.Progress;
+import grapevine.simulator.SeedCampaign.Result;
+import grapevine.simulator.SeedCampaign.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

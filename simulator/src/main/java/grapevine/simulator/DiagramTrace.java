@@ -10,10 +10,10 @@ import grapevine.protocol.GossipRecord;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.diagram.Diagram;
-import grapevine.simulator.diagram.Step;
-import grapevine.simulator.diagram.Step.Kind;
+import grapevine.simulator.diagram.DiagramStep;
+import grapevine.simulator.diagram.DiagramStep.Kind;
 import grapevine.simulator.world.Network;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ final class DiagramTrace implements Trace {
 
   private static final Pattern ORDER = Pattern.compile("o-[a-z2-7]{26}");
 
-  private final List<Step> steps = new ArrayList<>();
+  private final List<DiagramStep> steps = new ArrayList<>();
   private final TreeSet<Long> shown = new TreeSet<>();
 
   @Override
@@ -49,7 +49,7 @@ final class DiagramTrace implements Trace {
       String text = "writes " + append.record().dot() + " to its disk";
       add(micros, Kind.EVENT, who, null, null, text, List.of(name(append.record().callId())));
     } else if (isOfClients(what)) {
-      add(micros, Kind.EVENT, who, null, null, verb + " " + StepText.of(what), updatesOf(what));
+      add(micros, Kind.EVENT, who, null, null, verb + " " + TraceFormatter.of(what), updatesOf(what));
     }
   }
 
@@ -72,7 +72,7 @@ final class DiagramTrace implements Trace {
     String text =
         body instanceof Gossip gossip
             ? gossip.kind() + " with " + gossip.records().stream().map(GossipRecord::dot).toList()
-            : StepText.of(body);
+            : TraceFormatter.of(body);
     add(micros, Kind.SEND, message.from(), message.to(), (int) number, text, updatesOf(body));
   }
 
@@ -115,10 +115,10 @@ final class DiagramTrace implements Trace {
       Integer message,
       String text,
       List<String> updates) {
-    String time = String.format(Locale.ROOT, "%.6f s", (double) micros / Timeline.SECOND);
+    String time = String.format(Locale.ROOT, "%.6f s", (double) micros / VirtualTimeScheduler.SECOND);
     String cut =
         text == null || text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + " …";
-    steps.add(new Step(kind, at, to, message, cut, updates, time));
+    steps.add(new DiagramStep(kind, at, to, message, cut, updates, time));
   }
 
   /**
@@ -128,7 +128,7 @@ final class DiagramTrace implements Trace {
   Diagram diagram(Optional<String> violation) {
     if (violation.isPresent()) {
       List<String> updates = orderIn(violation.get());
-      steps.add(new Step(Kind.BROKE, null, null, null, violation.get(), updates, null));
+      steps.add(new DiagramStep(Kind.BROKE, null, null, null, violation.get(), updates, null));
       int first = steps.size();
       for (int chars = 0; first > 0 && chars < CHARS_MAX; first--) {
         chars += charsOf(steps.get(first - 1));
@@ -152,7 +152,7 @@ final class DiagramTrace implements Trace {
         : List.of();
   }
 
-  private static int charsOf(Step step) {
+  private static int charsOf(DiagramStep step) {
     int text = step.text() == null ? 0 : step.text().length();
     return FIXED_CHARS + text + step.of().size() * (CALL_ID_CHARS + 3);
   }

@@ -2,14 +2,14 @@ package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.Probe;
-import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.CompositeProbe;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FaultKind;
-import grapevine.simulator.world.Faults;
-import grapevine.simulator.world.Releases;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.FaultInjector;
+import grapevine.simulator.world.SimulatedRollingUpgrade;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
@@ -18,29 +18,29 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A simulated cluster of random size, with all protocol checkers and with fault injection. */
-record FaultyWorld(World world, Releases releases, Faults faults) implements AutoCloseable {
+record FaultyWorld(World world, SimulatedRollingUpgrade releases, FaultInjector faults) implements AutoCloseable {
   /**
    * @param more the probes of this kind of run
    */
   static FaultyWorld of(
-      Dice dice,
+      SeededRandom random,
       EnumSet<FaultKind> kinds,
       List<Probe> more,
       Function<MemberId, Disk> newDisk,
       Trace trace) {
-    WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
-    Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
+    WorldSettings settings = WorldSettings.draw(random.fork("settings"));
+    CompositeProbe checkers = CompositeProbe.all(settings.replicas(), settings.tolerated());
     boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
-    Releases releases = new Releases(checkers, dice.fork("releases"), isMixed);
-    Probes probes = new Probes(List.of(checkers, new Probes(more), releases));
-    World world = new World(settings, newDisk, probes, trace, dice.fork("world"));
+    SimulatedRollingUpgrade releases = new SimulatedRollingUpgrade(checkers, random.fork("releases"), isMixed);
+    CompositeProbe probes = new CompositeProbe(List.of(checkers, new CompositeProbe(more), releases));
+    World world = new World(settings, newDisk, probes, trace, random.fork("world"));
     releases.begin(world);
     return new FaultyWorld(
-        world, releases, new Faults(world, kinds, releases, dice.fork("faults")));
+        world, releases, new FaultInjector(world, kinds, releases, random.fork("faults")));
   }
 
-  Simulation.Result result(long seed, HistoryChecker history, Marks marks) {
-    Timeline time = world.timeline();
+  Simulation.Result result(long seed, HistoryChecker history, CoverageCounter marks) {
+    VirtualTimeScheduler time = world.timeline();
     return new Simulation.Result(
         seed, time.nowMicros(), time.planned(), history.counts(), faults.applied(), marks);
   }

@@ -2,14 +2,14 @@ package grapevine.simulator;
 
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.CompositeProbe;
 import grapevine.simulator.client.PaymentWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.SqliteDisk;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Releases;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.SimulatedRollingUpgrade;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
@@ -26,17 +26,17 @@ final class PaymentRestoreSimulation {
   private static final int INCARNATIONS_LATER = 5000;
 
   /** A restored cluster decides after 2 s, when its members have started and have a leader. */
-  private static final long GO_ON_MICROS = 6 * Timeline.SECOND;
+  private static final long GO_ON_MICROS = 6 * VirtualTimeScheduler.SECOND;
 
   private final Path directory;
   private final Trace trace;
-  private final Dice dice;
+  private final SeededRandom random;
   private final WorldSettings settings = WorldSettings.of(3);
 
   private PaymentRestoreSimulation(long seed, Path directory, Trace trace) {
     this.directory = directory;
     this.trace = trace;
-    this.dice = new Dice(seed).fork("payment restore");
+    this.random = new SeededRandom(seed).fork("payment restore");
   }
 
   /**
@@ -66,17 +66,17 @@ final class PaymentRestoreSimulation {
           disks.add(new SqliteDisk(directory, member));
           return disks.get(disks.size() - 1);
         };
-    Probes probes = Probes.all(settings.replicas(), settings.tolerated());
-    try (World world = new World(settings, newDisk, probes, trace, dice.fork("lost"))) {
-      new Releases(probes, dice.fork("releases"), false).begin(world);
+    CompositeProbe probes = CompositeProbe.all(settings.replicas(), settings.tolerated());
+    try (World world = new World(settings, newDisk, probes, trace, random.fork("lost"))) {
+      new SimulatedRollingUpgrade(probes, random.fork("releases"), false).begin(world);
       world.startAll();
       PaymentWorkload payments =
           new PaymentWorkload(
-              world, new WallClock(20), call -> {}, task -> {}, dice.fork("people"), true);
+              world, new WallClock(20), call -> {}, task -> {}, random.fork("people"), true);
       payments.begin();
-      world.timeline().runFor(dice.between(4000, 6000) * Timeline.MILLI);
-      dice.pick(disks).backUp(backup);
-      world.timeline().runFor(dice.between(1500, 3000) * Timeline.MILLI);
+      world.timeline().runFor(random.between(4000, 6000) * VirtualTimeScheduler.MILLI);
+      random.pick(disks).backUp(backup);
+      world.timeline().runFor(random.between(1500, 3000) * VirtualTimeScheduler.MILLI);
       return payments;
     }
   }
@@ -88,16 +88,16 @@ final class PaymentRestoreSimulation {
                 directory,
                 new MemberId(founder.name(), founder.incarnation() + INCARNATIONS_LATER),
                 cluster);
-    Probes probes = Probes.sinceRestore(settings.replicas(), settings.tolerated());
-    try (World world = new World(settings, restored, probes, trace, dice.fork("next"))) {
+    CompositeProbe probes = CompositeProbe.sinceRestore(settings.replicas(), settings.tolerated());
+    try (World world = new World(settings, restored, probes, trace, random.fork("next"))) {
       world.startAll();
       PaymentWorkload payments = lost.restoredIn(world);
-      new Waits(world)
+      new SimulatedWait(world)
           .runUntil(payments::isIdle, GO_ON_MICROS, "unanswered", () -> "a refund got no answer");
       payments.goOn();
-      world.timeline().runFor(2 * Timeline.SECOND);
+      world.timeline().runFor(2 * VirtualTimeScheduler.SECOND);
       PaymentSimulation.bringToRest(world, payments);
-      return payments.marks().getOrDefault(Mark.REFUND_GRANTED, 0);
+      return payments.marks().getOrDefault(CoverageMark.REFUND_GRANTED, 0);
     }
   }
 }

@@ -2,15 +2,15 @@ package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.Probe;
-import grapevine.simulator.check.ReasonsOnTwoDisks;
-import grapevine.simulator.check.SameAsScan;
+import grapevine.simulator.check.SideEffectDurabilityChecker;
+import grapevine.simulator.check.OrderIndexChecker;
 import grapevine.simulator.client.PaymentWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FaultKind;
-import grapevine.simulator.world.Faults;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.FaultInjector;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
@@ -21,13 +21,13 @@ import java.util.function.Function;
 /** Simulates one seed in which customers pay online. The cluster has the same faults and checks as in a {@link Simulation}, plus faults of the payment provider and the clocks. After the faults end, every order and every outbox action must finish within a time limit. Then all charges and refunds must be correct. */
 final class PaymentSimulation {
   /** The provider and the clocks stay bad for so much longer than the cluster. */
-  private static final long LONGER_MICROS = 4 * Timeline.SECOND;
+  private static final long LONGER_MICROS = 4 * VirtualTimeScheduler.SECOND;
 
   /**
    * A change of the members may take 20 s. A late command or a late call takes up to 7 s, and an
    * order can have a few of them in a row. Most runs need 3 s.
    */
-  private static final long REST_MICROS = 60 * Timeline.SECOND;
+  private static final long REST_MICROS = 60 * VirtualTimeScheduler.SECOND;
 
   private PaymentSimulation() {}
 
@@ -35,35 +35,35 @@ final class PaymentSimulation {
    * @throws InvariantViolated a promise was broken
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
-    Dice dice = new Dice(seed).fork("payments");
-    EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
+    SeededRandom random = new SeededRandom(seed).fork("payments");
+    EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
     // Payments need the newest feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);
-    WallClock clock = new WallClock(dice.fork("clock").pick(List.of(20, 50, 100)));
-    ReasonsOnTwoDisks reasons = new ReasonsOnTwoDisks(clock::latestMillis);
-    List<Probe> probes = List.of(reasons, new SameAsScan((before, after) -> {}));
-    try (FaultyWorld cluster = FaultyWorld.of(dice, kinds, probes, newDisk, trace)) {
+    WallClock clock = new WallClock(random.fork("clock").pick(List.of(20, 50, 100)));
+    SideEffectDurabilityChecker reasons = new SideEffectDurabilityChecker(clock::latestMillis);
+    List<Probe> probes = List.of(reasons, new OrderIndexChecker((before, after) -> {}));
+    try (FaultyWorld cluster = FaultyWorld.of(random, kinds, probes, newDisk, trace)) {
       World world = cluster.world();
-      Faults faults = cluster.faults();
+      FaultInjector faults = cluster.faults();
       PaymentWorkload payments =
           new PaymentWorkload(
               world,
               clock,
               reasons::require,
               reasons::requireEvent,
-              dice.fork("people"),
+              random.fork("people"),
               faults.isOneDiskEnough());
       world.startAll();
       payments.begin();
       // The first payments are under way when the first fault strikes.
-      world.timeline().runFor(2 * Timeline.SECOND);
+      world.timeline().runFor(2 * VirtualTimeScheduler.SECOND);
       faults.begin();
-      world.timeline().runFor(dice.fork("length").between(4, 8) * Timeline.SECOND);
+      world.timeline().runFor(random.fork("length").between(4, 8) * VirtualTimeScheduler.SECOND);
       faults.heal();
       world.timeline().runFor(LONGER_MICROS);
       bringToRest(world, payments);
       payments.inspect();
-      Marks marks = new Marks();
+      CoverageCounter marks = new CoverageCounter();
       payments.marks().forEach(marks::add);
       return cluster.result(seed, new HistoryChecker(), marks);
     }
@@ -72,7 +72,7 @@ final class PaymentSimulation {
   /** Ends the workload, and runs until nobody has anything left to do. */
   static void bringToRest(World world, PaymentWorkload payments) {
     payments.end();
-    Waits waits = new Waits(world);
+    SimulatedWait waits = new SimulatedWait(world);
     waits.runUntil(
         () -> world.operator().isIdle() && waits.isEqual() && payments.unrest().isEmpty(),
         REST_MICROS,

@@ -8,15 +8,15 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Probe;
-import grapevine.simulator.check.Probes;
-import grapevine.simulator.check.SameAsScan;
-import grapevine.simulator.client.ReturningClient;
+import grapevine.simulator.check.CompositeProbe;
+import grapevine.simulator.check.OrderIndexChecker;
+import grapevine.simulator.client.RestoreSurvivingClient;
 import grapevine.simulator.disk.SqliteDisk;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FaultKind;
-import grapevine.simulator.world.Faults;
+import grapevine.simulator.world.FaultInjector;
 import grapevine.simulator.world.LinkObserver;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
@@ -35,11 +35,11 @@ final class RestoreSimulation {
   private static final int CLIENTS = 4;
   private static final int INCARNATIONS_LATER = 5000;
 
-  /** To {@link SameAsScan}, the backup is a member that joins and is the donor of all new ones. */
+  /** To {@link OrderIndexChecker}, the backup is a member that joins and is the donor of all new ones. */
   private static final MemberId BACKUP = new MemberId("backup", 1);
 
   /** A starting replica manager accepts updates after at most 2 s. Then a call takes some ms. */
-  private static final long GO_ON_MICROS = 4 * Timeline.SECOND;
+  private static final long GO_ON_MICROS = 4 * VirtualTimeScheduler.SECOND;
 
   /**
    * The result of a run without a violation.
@@ -52,22 +52,22 @@ final class RestoreSimulation {
 
   private final Path directory;
   private final Trace trace;
-  private final Dice dice;
+  private final SeededRandom random;
   private final WorldSettings settings;
-  private final List<ReturningClient> clients;
+  private final List<RestoreSurvivingClient> clients;
   private final TreeMap<MemberId, SqliteDisk> disks = new TreeMap<>();
   private final List<Payload> backedUp = new ArrayList<>();
-  private final SameAsScan openWork = SameAsScan.afterStartsOnly();
+  private final OrderIndexChecker openWork = OrderIndexChecker.afterStartsOnly();
   private VectorTimestamp begun;
 
   private RestoreSimulation(long seed, Path directory, Trace trace) {
     this.directory = directory;
     this.trace = trace;
-    this.dice = new Dice(seed).fork("restore");
-    this.settings = WorldSettings.draw(dice.fork("settings"));
+    this.random = new SeededRandom(seed).fork("restore");
+    this.settings = WorldSettings.draw(random.fork("settings"));
     this.clients =
         IntStream.range(0, CLIENTS)
-            .mapToObj(i -> new ReturningClient("returning-" + i, dice.fork("client " + i)))
+            .mapToObj(i -> new RestoreSurvivingClient("returning-" + i, random.fork("client " + i)))
             .toList();
   }
 
@@ -91,20 +91,20 @@ final class RestoreSimulation {
   }
 
   private void liveUntilLost(Path backup) {
-    try (World world = new World(settings, this::newDisk, all(), trace, dice.fork("lost"))) {
+    try (World world = new World(settings, this::newDisk, all(), trace, random.fork("lost"))) {
       world.startAll();
       clients.forEach(client -> client.enter(world));
-      Dice fate = dice.fork("fate");
-      world.timeline().runFor(Timeline.SECOND);
-      EnumSet<FaultKind> kinds = Faults.draw(fate);
+      SeededRandom fate = random.fork("fate");
+      world.timeline().runFor(VirtualTimeScheduler.SECOND);
+      EnumSet<FaultKind> kinds = FaultInjector.draw(fate);
       // These faults may lose writes that only one disk had acknowledged.
       kinds.removeAll(EnumSet.of(FaultKind.DISK_LOSS, FaultKind.WRONG_RETIREMENT));
-      new Faults(world, kinds, dice.fork("faults")).begin();
-      world.timeline().runFor(fate.between(100, 3000) * Timeline.MILLI);
+      new FaultInjector(world, kinds, random.fork("faults")).begin();
+      world.timeline().runFor(fate.between(100, 3000) * VirtualTimeScheduler.MILLI);
       while (!backUp(world, fate, backup)) {
-        world.timeline().runFor(20 * Timeline.MILLI);
+        world.timeline().runFor(20 * VirtualTimeScheduler.MILLI);
       }
-      world.timeline().runFor(fate.between(0, 1500) * Timeline.MILLI);
+      world.timeline().runFor(fate.between(0, 1500) * VirtualTimeScheduler.MILLI);
       if (clients.stream().anyMatch(client -> client.losses() > 0)) {
         throw new InvariantViolated("false-loss", "reported to a client before anything was lost");
       }
@@ -120,7 +120,7 @@ final class RestoreSimulation {
   /**
    * Backs up a running founder, if there is one. All orders that it shows now are in the backup.
    */
-  private boolean backUp(World world, Dice fate, Path backup) {
+  private boolean backUp(World world, SeededRandom fate, Path backup) {
     List<Map.Entry<String, ReplicaReport>> able =
         world.states().entrySet().stream()
             .filter(entry -> disks.containsKey(entry.getValue().member()))
@@ -131,7 +131,7 @@ final class RestoreSimulation {
     Map.Entry<String, ReplicaReport> donor = fate.pick(able);
     disks.get(donor.getValue().member()).backUp(backup);
     openWork.backedUp(donor.getValue().member(), BACKUP);
-    for (ReturningClient client : clients) {
+    for (RestoreSurvivingClient client : clients) {
       client.placed().stream()
           .filter(order -> isShown(world, donor.getKey(), order))
           .forEach(backedUp::add);
@@ -140,12 +140,12 @@ final class RestoreSimulation {
   }
 
   private void goOn(ClusterRestore cluster) {
-    Probes probes =
-        new Probes(
+    CompositeProbe probes =
+        new CompositeProbe(
             List.of(
-                Probes.sinceRestore(settings.replicas(), settings.tolerated()), openWork, first()));
+                CompositeProbe.sinceRestore(settings.replicas(), settings.tolerated()), openWork, first()));
     World world =
-        new World(settings, me -> restored(me, cluster), probes, trace, dice.fork("next"));
+        new World(settings, me -> restored(me, cluster), probes, trace, random.fork("next"));
     try (world) {
       new LinkObserver(world).begin();
       world.startAll();
@@ -170,11 +170,11 @@ final class RestoreSimulation {
   private Result result() {
     return new Result(
         backedUp.size(),
-        clients.stream().mapToInt(ReturningClient::losses).sum(),
-        clients.stream().mapToInt(ReturningClient::placedHere).sum());
+        clients.stream().mapToInt(RestoreSurvivingClient::losses).sum(),
+        clients.stream().mapToInt(RestoreSurvivingClient::placedHere).sum());
   }
 
-  private void judge(ReturningClient client, boolean isCovered, VectorTimestamp seen) {
+  private void judge(RestoreSurvivingClient client, boolean isCovered, VectorTimestamp seen) {
     if (client.placedHere() == 0) {
       throw new InvariantViolated("locked-out", "no order by a client that saw " + seen);
     }
@@ -200,11 +200,11 @@ final class RestoreSimulation {
     };
   }
 
-  private Probes all() {
-    return new Probes(List.of(Probes.all(settings.replicas(), settings.tolerated()), openWork));
+  private CompositeProbe all() {
+    return new CompositeProbe(List.of(CompositeProbe.all(settings.replicas(), settings.tolerated()), openWork));
   }
 
   private static boolean isShown(World world, String replica, Payload order) {
-    return ReturningClient.isFound(world.replica(replica).answer(order).answer());
+    return RestoreSurvivingClient.isFound(world.replica(replica).answer(order).answer());
   }
 }

@@ -3,7 +3,7 @@ package grapevine.simulator;
 import grapevine.simulator.diagram.Diagram;
 import grapevine.simulator.diagram.DiagramPage;
 import grapevine.simulator.disk.MemoryDisk;
-import grapevine.simulator.disk.StateDisk;
+import grapevine.simulator.disk.OrderingStateDisk;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -16,10 +16,10 @@ public final class SeedPage implements LongFunction<String> {
   public String apply(long seed) {
     DiagramTrace trace = new DiagramTrace();
     Optional<String> violation =
-        Replay.violationOf(() -> Simulation.run(seed, MemoryDisk::new, trace));
+        SeedReplay.violationOf(() -> Simulation.run(seed, MemoryDisk::new, trace));
     if (violation.isEmpty() && SeedRun.hasPayments(seed)) {
       DiagramTrace paying = new DiagramTrace();
-      violation = Replay.violationOf(() -> PaymentSimulation.run(seed, MemoryDisk::new, paying));
+      violation = SeedReplay.violationOf(() -> PaymentSimulation.run(seed, MemoryDisk::new, paying));
       if (violation.isPresent()) {
         return page(seed, paying, violation);
       }
@@ -35,7 +35,7 @@ public final class SeedPage implements LongFunction<String> {
       return page(
           seed,
           trace,
-          Replay.violationOf(() -> ErasureSimulation.run(seed, StateDisk::new, trace)));
+          SeedReplay.violationOf(() -> ErasureSimulation.run(seed, OrderingStateDisk::new, trace)));
     }
   }
 

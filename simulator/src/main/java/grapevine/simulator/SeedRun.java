@@ -5,7 +5,7 @@ import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.MemoryDisk;
 import grapevine.simulator.disk.SqliteDisk;
-import grapevine.simulator.disk.StateDisk;
+import grapevine.simulator.disk.OrderingStateDisk;
 import grapevine.simulator.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,7 +57,7 @@ final class SeedRun {
    * it.
    */
   static Simulation.Result runErasures(long seed) {
-    return run(seed, ErasureSimulation::run, StateDisk::new, erasesOnSqlite(seed));
+    return run(seed, ErasureSimulation::run, OrderingStateDisk::new, erasesOnSqlite(seed));
   }
 
   private static Simulation.Result run(long seed, Run run) {

@@ -2,25 +2,25 @@ package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.check.NothingOversold;
-import grapevine.simulator.check.OfficeModel;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.OversellingChecker;
+import grapevine.simulator.check.AdminDecisionModel;
 import grapevine.simulator.check.Probe;
-import grapevine.simulator.check.SameAsScan;
+import grapevine.simulator.check.OrderIndexChecker;
 import grapevine.simulator.client.FeatureWorkloads;
-import grapevine.simulator.client.NameWorkload;
+import grapevine.simulator.client.UniqueNameWorkload;
 import grapevine.simulator.client.OrderWorkload;
 import grapevine.simulator.client.ReservationWorkload;
-import grapevine.simulator.client.SteadyClient;
+import grapevine.simulator.client.NonRetryingClient;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.history.HistoryCounts;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FaultKind;
-import grapevine.simulator.world.Faults;
+import grapevine.simulator.world.FaultInjector;
 import grapevine.simulator.world.LinkObserver;
 import grapevine.simulator.world.Network;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
@@ -32,17 +32,17 @@ import java.util.function.Function;
 
 /** Simulates a cluster for one seed. The first phase has faults and load, and runs every check after every step. Then all faults end. Within a time limit, every call must be answered, all replica managers must converge, and all logs must become empty. */
 public final class Simulation {
-  private static final long FAULTS_BEGIN_MICROS = Timeline.SECOND / 2;
+  private static final long FAULTS_BEGIN_MICROS = VirtualTimeScheduler.SECOND / 2;
 
   /**
    * How long a client may still be busy after the faults. One operation is a read (at most 1.5 s,
    * the front end's deadline), an attempt (at most 5 s, the client's own limit) and one retry (5
    * s). After the load clients do not retry twice.
    */
-  private static final long CLIENTS_END_MICROS = 12 * Timeline.SECOND;
+  private static final long CLIENTS_END_MICROS = 12 * VirtualTimeScheduler.SECOND;
 
   /** A broken link is noticed after at most 3 s and opened again within 0.4 s. */
-  private static final long LINKS_MICROS = 3500 * Timeline.MILLI;
+  private static final long LINKS_MICROS = 3500 * VirtualTimeScheduler.MILLI;
 
   /**
    * How long the replica managers may take to become equal once every link is up. A starting one
@@ -51,49 +51,49 @@ public final class Simulation {
    * two gossip intervals of 0.1 s what the others have. That is less than 4 s; the rest is reserve
    * for unlucky seeds.
    */
-  private static final long CONVERGENCE_MICROS = 6 * Timeline.SECOND;
+  private static final long CONVERGENCE_MICROS = 6 * VirtualTimeScheduler.SECOND;
 
   /**
    * How long a change of the members may take. The forced log has a leader after 0.6 s (6 s at
    * worst). Fencing, retiring, joining and becoming active are each requested again every 0.15 s
    * (1.5 s at worst).
    */
-  private static final long MEMBERS_MICROS = 20 * Timeline.SECOND;
+  private static final long MEMBERS_MICROS = 20 * VirtualTimeScheduler.SECOND;
 
   /**
    * How long the cluster may take to raise its feature level. All members hear from each other
    * within a second, wait three more seconds, and decide within one or two.
    */
-  private static final long RISE_MICROS = 10 * Timeline.SECOND;
+  private static final long RISE_MICROS = 10 * VirtualTimeScheduler.SECOND;
 
   /**
    * How long a call may take without faults. A call needs four messages and a sync; a read of the
    * client's last write waits for two more messages and another sync. That takes about 5 ms, and
    * never has to wait for the gossip interval of 0.1 s.
    */
-  private static final long FAIR_CALL_MICROS = 50 * Timeline.MILLI;
+  private static final long FAIR_CALL_MICROS = 50 * VirtualTimeScheduler.MILLI;
 
-  private static final long FAIR_WEATHER_MICROS = 400 * Timeline.MILLI;
+  private static final long FAIR_WEATHER_MICROS = 400 * VirtualTimeScheduler.MILLI;
 
   /**
    * How long the network may still repeat old messages. One of them can report a replica manager as
    * offline that is online again.
    */
-  private static final long OLD_MESSAGES_MICROS = Network.REPLAYED_MICROS_MAX + Timeline.SECOND;
+  private static final long OLD_MESSAGES_MICROS = Network.REPLAYED_MICROS_MAX + VirtualTimeScheduler.SECOND;
 
   /** The share of runs with telephone orders, own drivers and an office. They cost time. */
   private static final double RESTAURANT_RUNS = 1.0 / 3;
 
   private final World world;
-  private final Waits waits;
+  private final SimulatedWait waits;
   private final OrderWorkload orders;
-  private final NameWorkload names;
+  private final UniqueNameWorkload names;
   private final FeatureWorkloads features;
   private final FaultyWorld cluster;
   private final HistoryChecker history = new HistoryChecker();
-  private final Marks marks = new Marks();
+  private final CoverageCounter marks = new CoverageCounter();
   private final long loadMicros;
-  private final SteadyClient fairWeatherClient;
+  private final NonRetryingClient fairWeatherClient;
 
   /** The result of a run without a violation. */
   public record Result(
@@ -102,36 +102,36 @@ public final class Simulation {
       long events,
       HistoryCounts operations,
       Map<FaultKind, Integer> faults,
-      Marks marks) {}
+      CoverageCounter marks) {}
 
   private Simulation(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
-    Dice dice = new Dice(seed);
-    EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
-    Dice restaurants = dice.fork("restaurant run");
+    SeededRandom random = new SeededRandom(seed);
+    EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
+    SeededRandom restaurants = random.fork("restaurant run");
     boolean isRestaurantRun = restaurants.chance(RESTAURANT_RUNS);
-    marks.add(Mark.RESTAURANT_RUN, isRestaurantRun ? 1 : 0);
+    marks.add(CoverageMark.RESTAURANT_RUN, isRestaurantRun ? 1 : 0);
     if (isRestaurantRun && restaurants.chance(0.8)) {
       // Restaurants need the newest feature level, and most upgrades end only after the load.
       kinds.remove(FaultKind.OTHER_RELEASE);
     }
-    NothingOversold reservations = ReservationWorkload.newChecker();
-    OfficeModel office = new OfficeModel();
-    List<Probe> probes = List.of(reservations, office, new SameAsScan(marks::changed), marks);
-    this.cluster = FaultyWorld.of(dice, kinds, probes, newDisk, trace);
+    OversellingChecker reservations = ReservationWorkload.newChecker();
+    AdminDecisionModel office = new AdminDecisionModel();
+    List<Probe> probes = List.of(reservations, office, new OrderIndexChecker(marks::changed), marks);
+    this.cluster = FaultyWorld.of(random, kinds, probes, newDisk, trace);
     this.world = cluster.world();
-    this.waits = new Waits(world);
+    this.waits = new SimulatedWait(world);
     new LinkObserver(world).begin();
     boolean isOneDiskEnough = cluster.faults().isOneDiskEnough();
     this.orders =
         new OrderWorkload(
-            world, dice.fork("workload"), isOneDiskEnough, isRestaurantRun, history::add);
+            world, random.fork("workload"), isOneDiskEnough, isRestaurantRun, history::add);
     this.fairWeatherClient =
-        new SteadyClient("fair", world, dice.fork("fair weather"), this::requireFair);
-    this.names = new NameWorkload(world, dice.fork("racers"));
+        new NonRetryingClient("fair", world, random.fork("fair weather"), this::requireFair);
+    this.names = new UniqueNameWorkload(world, random.fork("racers"));
     this.features =
         new FeatureWorkloads(
-            world, reservations, office, dice.fork("business"), isOneDiskEnough, isRestaurantRun);
-    this.loadMicros = dice.fork("length").between(4, 12) * Timeline.SECOND;
+            world, reservations, office, random.fork("business"), isOneDiskEnough, isRestaurantRun);
+    this.loadMicros = random.fork("length").between(4, 12) * VirtualTimeScheduler.SECOND;
   }
 
   /**
@@ -192,7 +192,7 @@ public final class Simulation {
   }
 
   /** Checks a call long after the faults: it must be fast, and on as many disks as possible. */
-  private void requireFair(SteadyClient.Call call) {
+  private void requireFair(NonRetryingClient.Call call) {
     WorldSettings settings = world.settings();
     int disks = call.isUpdate() ? Math.min(settings.fanOut(), settings.replicas()) : 2;
     if (call.durability() < disks || call.micros() > FAIR_CALL_MICROS) {

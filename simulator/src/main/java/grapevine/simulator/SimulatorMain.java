@@ -78,7 +78,7 @@ public final class SimulatorMain implements Callable<Integer> {
       names = "--replay",
       description =
           "With --seed: run it twice, compare both runs, and print the last "
-              + Replay.LAST_STEPS
+              + SeedReplay.LAST_STEPS
               + " steps.")
   private boolean isReplayed;
 
@@ -215,14 +215,14 @@ public final class SimulatorMain implements Callable<Integer> {
 
   private int runSeeds(SeedRange range) throws InterruptedException {
     ProgressLine progress = new ProgressLine(err(), PROGRESS_EVERY);
-    Campaign.Result result =
-        Campaign.run(
+    SeedCampaign.Result result =
+        SeedCampaign.run(
             runs(),
             range.first(),
             range.last(),
             threads,
             now -> progress.show(now.elapsed(), () -> CampaignText.progress(now)));
-    for (Campaign.Violation violation : result.violations()) {
+    for (SeedCampaign.Violation violation : result.violations()) {
       explain(replay(violation.seed(), line -> {}), violation.what());
     }
     if (isJson) {
@@ -233,22 +233,22 @@ public final class SimulatorMain implements Callable<Integer> {
     return result.isGood() ? WELL : WRONG;
   }
 
-  private Campaign.Runs runs() {
+  private SeedCampaign.Runs runs() {
     if (isErasing) {
-      return Campaign.Runs.ERASURES;
+      return SeedCampaign.Runs.ERASURES;
     }
-    return isOnlyPayments ? Campaign.Runs.PAYMENTS : Campaign.Runs.ALL;
+    return isOnlyPayments ? SeedCampaign.Runs.PAYMENTS : SeedCampaign.Runs.ALL;
   }
 
-  private Replay replay(long seed, Consumer<String> lines) {
-    return isErasing ? Replay.ofErasures(seed, lines) : Replay.of(seed, lines);
+  private SeedReplay replay(long seed, Consumer<String> lines) {
+    return isErasing ? SeedReplay.ofErasures(seed, lines) : SeedReplay.of(seed, lines);
   }
 
   private int runSeed(long seed) {
     if (page != null) {
       writePage(isErasing ? new SeedPage.Erasures().apply(seed) : new SeedPage().apply(seed));
     }
-    Replay replay = replay(seed, isTraced ? out()::println : line -> {});
+    SeedReplay replay = replay(seed, isTraced ? out()::println : line -> {});
     if (isReplayed && !replay(seed, line -> {}).equals(replay)) {
       err()
           .println("two runs of seed " + seed + " differ: something depends on more than the seed");
@@ -266,7 +266,7 @@ public final class SimulatorMain implements Callable<Integer> {
     return WELL;
   }
 
-  private void explain(Replay replay, String violation) {
+  private void explain(SeedReplay replay, String violation) {
     PrintWriter err = err();
     err.println("VIOLATION in seed " + replay.seed() + ", the last steps before it:");
     replay.lastSteps().forEach(line -> err.println("  " + line));
@@ -364,14 +364,14 @@ public final class SimulatorMain implements Callable<Integer> {
   }
 
   private int measureAvailability() {
-    List<Availability.Share> shares = new ArrayList<>();
+    List<AvailabilityMeasurement.Share> shares = new ArrayList<>();
     for (int replicas : List.of(3, 5)) {
-      for (Availability.Failure failure : Availability.Failure.values()) {
+      for (AvailabilityMeasurement.Failure failure : AvailabilityMeasurement.Failure.values()) {
         err().println(replicas + " replica managers, " + failure);
-        shares.add(Availability.measure(replicas, failure, AVAILABILITY_SEEDS));
+        shares.add(AvailabilityMeasurement.measure(replicas, failure, AVAILABILITY_SEEDS));
       }
     }
-    Availability.lines(shares).forEach(out()::println);
+    AvailabilityMeasurement.lines(shares).forEach(out()::println);
     return WELL;
   }
 

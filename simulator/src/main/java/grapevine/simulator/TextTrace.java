@@ -19,6 +19,6 @@ record TextTrace(Consumer<String> lines) implements Trace {
             micros % 1_000_000,
             who,
             verb,
-            StepText.of(what)));
+            TraceFormatter.of(what)));
   }
 }

@@ -2,7 +2,7 @@ package grapevine.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +19,8 @@ class SimulationTest {
     long first = 1 + seeds * Sample.turn();
     int threads = Runtime.getRuntime().availableProcessors();
 
-    Campaign.Result result =
-        Campaign.run(Campaign.Runs.ALL, first, first + seeds - 1, threads, progress -> {});
+    SeedCampaign.Result result =
+        SeedCampaign.run(SeedCampaign.Runs.ALL, first, first + seeds - 1, threads, progress -> {});
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
@@ -30,7 +30,7 @@ class SimulationTest {
       assertThat(result.readsOfOthers()).isGreaterThan(seeds);
       // These seeds reach even the marks whose floors need a longer range.
       assertThat(result.marks())
-          .containsOnlyKeys(Stream.of(Mark.values()).filter(Campaign.Runs.ALL::reaches).toList())
+          .containsOnlyKeys(Stream.of(CoverageMark.values()).filter(SeedCampaign.Runs.ALL::reaches).toList())
           .doesNotContainValue(0L);
     }
     assertThat(result.seeds()).isEqualTo(seeds);
@@ -43,19 +43,19 @@ class SimulationTest {
     long first = 1 + seeds * Sample.turn();
     int threads = Runtime.getRuntime().availableProcessors();
 
-    Campaign.Result result =
-        Campaign.run(Campaign.Runs.ERASURES, first, first + seeds - 1, threads, progress -> {});
+    SeedCampaign.Result result =
+        SeedCampaign.run(SeedCampaign.Runs.ERASURES, first, first + seeds - 1, threads, progress -> {});
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
     assertThat(result.seeds()).isEqualTo(seeds);
-    assertThat(result.marks().get(Mark.ERASURE_COMPLETE)).isPositive();
+    assertThat(result.marks().get(CoverageMark.ERASURE_COMPLETE)).isPositive();
   }
 
   @Test
   void a_seed_with_erasures_takes_the_same_steps_on_sqlite() {
     assertThat(SeedRun.erasesOnSqlite(100)).isTrue();
-    assertThat(SeedRun.runErasures(100).marks().counts()).containsKey(Mark.CAUSAL_ORDER_ERASED);
+    assertThat(SeedRun.runErasures(100).marks().counts()).containsKey(CoverageMark.CAUSAL_ORDER_ERASED);
   }
 
   /** Here a forced order is in the sequence twice, and is erased in between. */
@@ -76,8 +76,8 @@ class SimulationTest {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
 
-    Replay.of(seed, first::add);
-    Replay.of(seed, second::add);
+    SeedReplay.of(seed, first::add);
+    SeedReplay.of(seed, second::add);
 
     assertThat(first).hasSizeGreaterThan(1000).isEqualTo(second);
   }
@@ -87,16 +87,16 @@ class SimulationTest {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
 
-    Replay.of(1, first::add);
-    Replay.of(2, second::add);
+    SeedReplay.of(1, first::add);
+    SeedReplay.of(2, second::add);
 
     assertThat(first).isNotEqualTo(second);
   }
 
   @Test
   void no_call_takes_a_second_when_one_of_three_replica_managers_fails() {
-    for (Availability.Failure failure : Availability.Failure.values()) {
-      Availability.Share share = Availability.measure(3, failure, 2);
+    for (AvailabilityMeasurement.Failure failure : AvailabilityMeasurement.Failure.values()) {
+      AvailabilityMeasurement.Share share = AvailabilityMeasurement.measure(3, failure, 2);
 
       assertThat(share.reads()).as(failure.name()).isGreaterThan(300);
       assertThat(share.readsInTime()).as(failure.name()).isEqualTo(share.reads());

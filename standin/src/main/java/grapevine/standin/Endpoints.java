@@ -20,10 +20,10 @@ record Endpoints(Ledger ledger, String baseUrl) {
 
   private static final String TO_INTENT = "payment_intent." + OF_INTENT;
 
-  /** Checks the parameters, and returns the work. Both throw a {@link Refusal}. */
-  Supplier<Answer> prepare(Call.Match match, String account, Form form) {
+  /** Checks the parameters, and returns the work. Both throw a {@link StripeApiException}. */
+  Supplier<StandInResponse> prepare(StripeOperation.Match match, String account, FormParameters form) {
     String id = match.subject();
-    Supplier<Answer> work =
+    Supplier<StandInResponse> work =
         switch (match.call()) {
           case OPEN -> {
             Payment.Terms terms = terms(form);
@@ -43,7 +43,7 @@ record Endpoints(Ledger ledger, String baseUrl) {
     return work;
   }
 
-  private Payment.Terms terms(Form form) {
+  private Payment.Terms terms(FormParameters form) {
     form.oneOf("mode", List.of("payment"));
     // Without it, Stripe would offer whatever the account has switched on, also without holds.
     form.oneOf("payment_method_types[0]", List.of("card"));
@@ -52,7 +52,7 @@ record Endpoints(Ledger ledger, String baseUrl) {
         form.number("line_items[0][price_data][unit_amount]", 0, PENCE_MAX)
             * form.number("line_items[0][quantity]", 1, 999);
     if (pence < PENCE_MIN || pence > PENCE_MAX) {
-      throw Refusal.invalid(
+      throw StripeApiException.invalid(
           pence < PENCE_MIN ? "amount_too_small" : "amount_too_large",
           "The total must be from £0.30 to £999,999.99.");
     }
@@ -77,23 +77,23 @@ record Endpoints(Ledger ledger, String baseUrl) {
         ofIntent.equals(metadata) ? metadata : ofIntent);
   }
 
-  private Supplier<Answer> session(Form form, Supplier<Payment> work) {
+  private Supplier<StandInResponse> session(FormParameters form, Supplier<Payment> work) {
     List<String> expand = expand(form, TO_INTENT);
     return () -> {
       Payment payment = work.get();
-      return Answer.ok(() -> Shapes.session(payment, baseUrl, expand));
+      return StandInResponse.ok(() -> StripeJson.session(payment, baseUrl, expand));
     };
   }
 
-  private static Supplier<Answer> intent(Form form, Supplier<Payment> work) {
+  private static Supplier<StandInResponse> intent(FormParameters form, Supplier<Payment> work) {
     List<String> expand = expand(form, OF_INTENT);
     return () -> {
       Payment payment = work.get();
-      return Answer.ok(() -> Shapes.intent(payment, expand));
+      return StandInResponse.ok(() -> StripeJson.intent(payment, expand));
     };
   }
 
-  private Supplier<Answer> refund(String account, Form form) {
+  private Supplier<StandInResponse> refund(String account, FormParameters form) {
     String id = form.text("payment_intent");
     Long pence = pence(form, "amount");
     Map<String, String> metadata = form.metadata("metadata");
@@ -101,43 +101,43 @@ record Endpoints(Ledger ledger, String baseUrl) {
     return () -> {
       Payment payment = ledger.refund(ofIntent(account, id).intentId(), pence, metadata);
       Payment.Refund made = payment.refunds().get(payment.refunds().size() - 1);
-      return Answer.ok(() -> Shapes.refund(payment, made, expand));
+      return StandInResponse.ok(() -> StripeJson.refund(payment, made, expand));
     };
   }
 
-  private Supplier<Answer> list(String account, String name, Form form) {
-    Shelf.Kind kind =
+  private Supplier<StandInResponse> list(String account, String name, FormParameters form) {
+    PaymentStore.Kind kind =
         switch (name) {
-          case "refunds" -> Shelf.Kind.REFUNDS;
-          case "disputes" -> Shelf.Kind.DISPUTES;
-          default -> Shelf.Kind.INTENTS;
+          case "refunds" -> PaymentStore.Kind.REFUNDS;
+          case "disputes" -> PaymentStore.Kind.DISPUTES;
+          default -> PaymentStore.Kind.INTENTS;
         };
-    boolean isOfIntents = kind == Shelf.Kind.INTENTS;
+    boolean isOfIntents = kind == PaymentStore.Kind.INTENTS;
     String intent = isOfIntents ? null : form.optional("payment_intent");
     String after = form.optional("starting_after");
     long since = form.has("created[gte]") ? form.number("created[gte]", 0, 1L << 40) : 0;
     int size = form.has("limit") ? (int) form.number("limit", 1, PAGE_MAX) : PAGE_DEFAULT;
     List<String> expand =
-        Shapes.below(expand(form, "data." + (isOfIntents ? OF_INTENT : TO_INTENT)), "data");
+        StripeJson.below(expand(form, "data." + (isOfIntents ? OF_INTENT : TO_INTENT)), "data");
     return () -> {
       Payment only = intent == null ? null : ofIntent(account, intent);
       List<ObjectNode> objects =
           ledger.list(account, kind, only, after, since * 1_000, size + 1).stream()
               .map(listed -> shape(kind, listed, expand))
               .toList();
-      return Answer.ok(() -> Shapes.list("/v1/" + name, objects, size));
+      return StandInResponse.ok(() -> StripeJson.list("/v1/" + name, objects, size));
     };
   }
 
-  private static ObjectNode shape(Shelf.Kind kind, Ledger.Listed listed, List<String> expand) {
+  private static ObjectNode shape(PaymentStore.Kind kind, Ledger.Listed listed, List<String> expand) {
     Payment payment = listed.payment();
     return switch (kind) {
-      case INTENTS -> Shapes.intent(payment, expand);
-      case DISPUTES -> Shapes.dispute(payment, expand);
+      case INTENTS -> StripeJson.intent(payment, expand);
+      case DISPUTES -> StripeJson.dispute(payment, expand);
       case REFUNDS ->
           payment.refunds().stream()
               .filter(made -> made.id().equals(listed.id()))
-              .map(made -> Shapes.refund(payment, made, expand))
+              .map(made -> StripeJson.refund(payment, made, expand))
               .findFirst()
               .orElseThrow();
     };
@@ -146,7 +146,7 @@ record Endpoints(Ledger ledger, String baseUrl) {
   private Payment ofSession(String account, String id) {
     Payment payment = ledger.payment(id);
     if (!payment.account().equals(account) || !payment.sessionId().equals(id)) {
-      throw Refusal.missing(id);
+      throw StripeApiException.missing(id);
     }
     return payment;
   }
@@ -156,26 +156,26 @@ record Endpoints(Ledger ledger, String baseUrl) {
     if (!payment.account().equals(account)
         || !payment.intentId().equals(id)
         || payment.triedAtMillis() == null) {
-      throw Refusal.missing(id);
+      throw StripeApiException.missing(id);
     }
     return payment;
   }
 
-  private static Long pence(Form form, String name) {
+  private static Long pence(FormParameters form, String name) {
     return form.has(name) ? form.number(name, 1, PENCE_MAX) : null;
   }
 
-  private static List<String> expand(Form form, String longest) {
+  private static List<String> expand(FormParameters form, String longest) {
     List<String> paths = form.list("expand");
     for (String path : paths) {
       if (!(longest + ".").startsWith(path + ".")) {
-        throw Refusal.invalid(null, "This property cannot be expanded (" + path + ").");
+        throw StripeApiException.invalid(null, "This property cannot be expanded (" + path + ").");
       }
     }
     return paths.stream().map(String::intern).toList();
   }
 
-  private static String url(Form form, String name) {
+  private static String url(FormParameters form, String name) {
     String text = form.text(name);
     try {
       URI url = new URI(text);
@@ -185,6 +185,6 @@ record Endpoints(Ledger ledger, String baseUrl) {
     } catch (URISyntaxException e) {
       // Refused below, like any other text that is not a URL.
     }
-    throw Refusal.invalid("url_invalid", "Not a valid URL: " + name);
+    throw StripeApiException.invalid("url_invalid", "Not a valid URL: " + name);
   }
 }

@@ -35,25 +35,25 @@ record Exchange(Request request, Response response, Callback done) {
   }
 
   /** The query of a GET, or else the body. */
-  Form form() throws IOException {
+  FormParameters form() throws IOException {
     String query = Objects.requireNonNullElse(request.getHttpURI().getQuery(), "");
     if (method().equals("GET")) {
-      return new Form(query);
+      return new FormParameters(query);
     }
     byte[] body = Content.Source.asInputStream(request).readNBytes(BODY_BYTES_MAX + 1);
     String type = Objects.requireNonNullElse(header("Content-Type"), "");
     if (body.length > BODY_BYTES_MAX
         || !query.isEmpty()
         || (body.length > 0 && !type.startsWith("application/x-www-form-urlencoded"))) {
-      throw Refusal.invalid(null, "Send the parameters in the body, as a form of at most 16 KiB.");
+      throw StripeApiException.invalid(null, "Send the parameters in the body, as a form of at most 16 KiB.");
     }
-    return new Form(new String(body, StandardCharsets.UTF_8));
+    return new FormParameters(new String(body, StandardCharsets.UTF_8));
   }
 
   void requireKey(String key) {
     String given = Objects.requireNonNullElse(header("Authorization"), "");
     if (!MessageDigest.isEqual(utf8(given), utf8("Bearer " + key))) {
-      throw Refusal.of(401, null, "Invalid API Key provided: " + shownKey());
+      throw StripeApiException.of(401, null, "Invalid API Key provided: " + shownKey());
     }
   }
 
@@ -63,7 +63,7 @@ record Exchange(Request request, Response response, Callback done) {
         .replaceFirst("^Bearer (.{8}).*(.{4})$", "$1********$2");
   }
 
-  void send(Answer answer) {
+  void send(StandInResponse answer) {
     if (answer.isReplayed()) {
       response.getHeaders().put("Idempotent-Replayed", "true");
     }
@@ -77,7 +77,7 @@ record Exchange(Request request, Response response, Callback done) {
   }
 
   /** Clients repeat a call in silence if nothing at all comes back. So half of it does. */
-  void sendHalf(Answer answer) {
+  void sendHalf(StandInResponse answer) {
     byte[] body = Json.bytes(answer.body().get());
     response.setStatus(answer.status());
     response.getHeaders().put(HttpHeader.CONTENT_LENGTH, body.length);

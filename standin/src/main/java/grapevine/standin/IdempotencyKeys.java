@@ -19,7 +19,7 @@ final class IdempotencyKeys {
     final long atMillis;
 
     /** Null while the call is running. */
-    Answer answer;
+    StandInResponse answer;
 
     Use(byte[] digest, long atMillis) {
       this.digest = digest;
@@ -32,9 +32,9 @@ final class IdempotencyKeys {
    *
    * @param digest of path and parameters
    */
-  synchronized Answer begin(String account, String key, byte[] digest, long nowMillis) {
+  synchronized StandInResponse begin(String account, String key, byte[] digest, long nowMillis) {
     if (key.isEmpty() || key.length() > LENGTH_MAX) {
-      throw Refusal.invalid(null, "An idempotency key must have 1 to " + LENGTH_MAX + " characters.");
+      throw StripeApiException.invalid(null, "An idempotency key must have 1 to " + LENGTH_MAX + " characters.");
     }
     forgetOld(nowMillis);
     Use first = uses.putIfAbsent(account + " " + key, new Use(digest, nowMillis));
@@ -42,19 +42,19 @@ final class IdempotencyKeys {
       return null;
     }
     if (!Arrays.equals(first.digest, digest)) {
-      throw new Refusal(
+      throw new StripeApiException(
           400, "idempotency_error", null, "This idempotency key was first used with different parameters.");
     }
     if (first.answer == null) {
-      throw Refusal.of(409, "idempotency_key_in_use", "A call with this key is still running.");
+      throw StripeApiException.of(409, "idempotency_key_in_use", "A call with this key is still running.");
     }
-    return new Answer(first.answer.status(), first.answer.body(), true);
+    return new StandInResponse(first.answer.status(), first.answer.body(), true);
   }
 
   /**
    * @param answer null if nothing is to be stored
    */
-  synchronized void end(String account, String key, Answer answer) {
+  synchronized void end(String account, String key, StandInResponse answer) {
     uses.computeIfPresent(
         account + " " + key,
         (name, use) -> {

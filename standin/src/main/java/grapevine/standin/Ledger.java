@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** All payments in the stand-in, and Stripe's rules for them. The public methods simulate the actions of customers, banks and dashboard users. Their {@code id} is the id of a Checkout Session, a PaymentIntent or a Grapevine order. They throw a {@link Refusal} if the payment's state does not allow the action. Thread-safe. */
+/** All payments in the stand-in, and Stripe's rules for them. The public methods simulate the actions of customers, banks and dashboard users. Their {@code id} is the id of a Checkout Session, a PaymentIntent or a Grapevine order. They throw a {@link StripeApiException} if the payment's state does not allow the action. Thread-safe. */
 public final class Ledger {
   /** Beyond this, the oldest payment is forgotten. */
   static final int PAYMENTS_MAX = 150_000;
@@ -22,9 +22,9 @@ public final class Ledger {
 
   private final SecureRandom random = new SecureRandom();
   private final LongSupplier clockMillis;
-  private final Events events;
-  private final Shelf shelf;
-  private final Journal journal;
+  private final WebhookEventSender events;
+  private final PaymentStore store;
+  private final LedgerFile journal;
   private int opened;
   private volatile long leadMillis;
   private boolean isBalanceLow;
@@ -35,11 +35,11 @@ public final class Ledger {
   /**
    * @param file null if the ledger is kept in memory only
    */
-  Ledger(LongSupplier clockMillis, Events events, Path file, int paymentsMax) throws IOException {
+  Ledger(LongSupplier clockMillis, WebhookEventSender events, Path file, int paymentsMax) throws IOException {
     this.clockMillis = clockMillis;
     this.events = events;
-    shelf = new Shelf(paymentsMax);
-    journal = file == null ? null : new Journal(file, shelf);
+    store = new PaymentStore(paymentsMax);
+    journal = file == null ? null : new LedgerFile(file, store);
   }
 
   /** The customer's card is accepted. */
@@ -117,9 +117,9 @@ public final class Ledger {
 
   public synchronized Payment payment(String id) {
     endOverdue();
-    Payment payment = shelf.find(id);
+    Payment payment = store.find(id);
     if (payment == null) {
-      throw Refusal.missing(id);
+      throw StripeApiException.missing(id);
     }
     return payment;
   }
@@ -127,7 +127,7 @@ public final class Ledger {
   /** The oldest first. */
   public synchronized List<Payment> payments() {
     endOverdue();
-    return List.copyOf(shelf.all());
+    return List.copyOf(store.all());
   }
 
   /** The oldest first. It reads the whole ledger. */
@@ -137,7 +137,7 @@ public final class Ledger {
 
   /** How many payments were dropped since the start, because the ledger was full. */
   public synchronized long forgotten() {
-    return shelf.forgotten();
+    return store.forgotten();
   }
 
   long nowMillis() {
@@ -187,19 +187,19 @@ public final class Ledger {
     return keep(payment.with(all), "refund.created", "charge.refunded");
   }
 
-  /** As {@link Shelf#page}. */
+  /** As {@link PaymentStore#page}. */
   synchronized List<Listed> list(
-      String account, Shelf.Kind kind, Payment only, String after, long sinceMillis, int size) {
+      String account, PaymentStore.Kind kind, Payment only, String after, long sinceMillis, int size) {
     endOverdue();
-    return shelf
+    return store
         .page(account, kind, only, after, entry -> entry.atMillis() >= sinceMillis, size)
         .stream()
-        .map(entry -> new Listed(entry.id(), shelf.find(entry.id())))
+        .map(entry -> new Listed(entry.id(), store.find(entry.id())))
         .toList();
   }
 
   synchronized void endOverdue() {
-    for (Payment due = shelf.overdue(nowMillis()); due != null; due = shelf.overdue(nowMillis())) {
+    for (Payment due = store.overdue(nowMillis()); due != null; due = store.overdue(nowMillis())) {
       if (due.state() == State.OPEN) {
         keep(due.ended(State.EXPIRED, 0), "checkout.session.expired");
       } else {
@@ -251,7 +251,7 @@ public final class Ledger {
     if (journal != null) {
       journal.add(payment);
     }
-    shelf.put(payment);
+    store.put(payment);
     List<Payment.Refund> refunds = payment.refunds();
     for (String type : eventTypes) {
       Payment.Refund newest = refunds.isEmpty() ? null : refunds.get(refunds.size() - 1);
@@ -262,7 +262,7 @@ public final class Ledger {
 
   private static void require(boolean isRight, String code, String otherwise) {
     if (!isRight) {
-      throw Refusal.invalid(code, otherwise);
+      throw StripeApiException.invalid(code, otherwise);
     }
   }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "standin",
     description = "Runs a stand-in for Stripe on 127.0.0.1. It moves no money.",
-    footer = Controls.HELP,
+    footer = ControlApi.HELP,
     sortOptions = false)
 public final class StandInMain implements Callable<Integer> {
   @Option(names = "--port", required = true, paramLabel = "N", description = "where it listens")
@@ -82,7 +82,7 @@ public final class StandInMain implements Callable<Integer> {
       }
       String key = secret(keyFile, "--key-file", "sk_test_");
       String secret = secret(secretFile, "--webhook-secret-file", "whsec_");
-      StandIn standIn = new StandIn(port, key, secret, ledger, System::currentTimeMillis);
+      StripeStandIn standIn = new StripeStandIn(port, key, secret, ledger, System::currentTimeMillis);
       standIn.events().sendOnly(types);
       standIn.events().sendTo(webhook);
       System.out.println("A stand-in for Stripe listens at " + standIn.url() + ". No money moves.");

@@ -14,7 +14,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /** Calls a stand-in without Stripe's library, so that it can make the mistakes that that cannot. */
-record Caller(StandIn standIn, Map<String, String> headers) {
+record Caller(StripeStandIn standIn, Map<String, String> headers) {
   static final String SESSIONS = "/v1/checkout/sessions";
   static final String SESSION =
       "mode=payment&payment_method_types[0]=card&line_items[0][quantity]=1"
@@ -36,10 +36,10 @@ record Caller(StandIn standIn, Map<String, String> headers) {
     }
   }
 
-  Caller(StandIn standIn) {
+  Caller(StripeStandIn standIn) {
     this(
         standIn,
-        Map.of("Authorization", "Bearer " + standIn.key(), "Stripe-Version", Shapes.VERSION));
+        Map.of("Authorization", "Bearer " + standIn.key(), "Stripe-Version", StripeJson.VERSION));
   }
 
   Caller with(String header, String value) {

@@ -31,7 +31,7 @@ class LedgerTest {
 
     Ledger after = ledger(10);
     assertThat(after.payments()).isEqualTo(before.payments());
-    assertThat(after.list("acct_roma", Shelf.Kind.REFUNDS, null, null, 0, 10)).hasSize(1);
+    assertThat(after.list("acct_roma", PaymentStore.Kind.REFUNDS, null, null, 0, 10)).hasSize(1);
     after.skip(Duration.ofDays(7));
     assertThat(after.payment("held").state()).isEqualTo(Payment.State.LAPSED);
     after.close();
@@ -48,13 +48,13 @@ class LedgerTest {
 
     assertThat(ledger.payments()).extracting(Payment::orderId).isEqualTo(List.of("o999", "o1000"));
     assertThat(ledger.forgotten()).isEqualTo(998);
-    assertThat(ledger.list("", Shelf.Kind.INTENTS, null, null, 0, 10)).hasSize(2);
-    assertThatThrownBy(() -> ledger.payment("o998")).isInstanceOf(Refusal.class);
+    assertThat(ledger.list("", PaymentStore.Kind.INTENTS, null, null, 0, 10)).hasSize(2);
+    assertThatThrownBy(() -> ledger.payment("o998")).isInstanceOf(StripeApiException.class);
     assertThat(Files.readAllLines(file())).hasSizeLessThan(1_100);
   }
 
   private Ledger ledger(int paymentsMax) throws IOException {
-    return new Ledger(() -> 0, new Events("whsec_a", () -> 0), file(), paymentsMax);
+    return new Ledger(() -> 0, new WebhookEventSender("whsec_a", () -> 0), file(), paymentsMax);
   }
 
   private Path file() {

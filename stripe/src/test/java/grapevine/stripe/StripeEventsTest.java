@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.standin.Signature;
+import grapevine.standin.StripeSignature;
 import grapevine.stripe.StripeEvents.Event;
 import grapevine.stripe.StripeEvents.Refused;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class StripeEventsTest {
   @ParameterizedTest
   @ValueSource(strings = {"whsec_old", "whsec_new"})
   void an_event_of_any_version_gives_its_ids_under_either_secret(String secret) throws Refused {
-    assertThat(EVENTS.check(BODY, Signature.header(secret, BODY, NOW), NOW))
+    assertThat(EVENTS.check(BODY, StripeSignature.header(secret, BODY, NOW), NOW))
         .isEqualTo(new Event("evt_1", "charge.refunded", "c1", "o1"));
   }
 
@@ -38,26 +38,26 @@ class StripeEventsTest {
   void an_event_without_our_metadata_names_no_order() throws Refused {
     byte[] body = "{\"id\": \"evt_1\", \"type\": \"payout.paid\"}".getBytes(UTF_8);
 
-    assertThat(EVENTS.check(body, Signature.header("whsec_new", body, NOW), NOW))
+    assertThat(EVENTS.check(body, StripeSignature.header("whsec_new", body, NOW), NOW))
         .isEqualTo(new Event("evt_1", "payout.paid", null, null));
   }
 
   @Test
   void without_a_secret_every_event_is_refused() {
     assertThatThrownBy(
-            () -> StripeEvents.NONE.check(BODY, Signature.header("whsec_new", BODY, NOW), NOW))
+            () -> StripeEvents.NONE.check(BODY, StripeSignature.header("whsec_new", BODY, NOW), NOW))
         .isInstanceOf(Refused.class)
         .hasMessageContaining("--stripe-webhook-secret-file");
   }
 
   @Test
   void a_signature_counts_for_five_minutes_and_only_with_our_secret() throws Refused {
-    String signature = Signature.header("whsec_new", BODY, NOW);
+    String signature = StripeSignature.header("whsec_new", BODY, NOW);
 
     assertThat(EVENTS.check(BODY, signature, NOW + 300_000).orderId()).isEqualTo("o1");
     assertThatThrownBy(() -> EVENTS.check(BODY, signature, NOW + 301_000))
         .isInstanceOf(Refused.class);
-    assertThatThrownBy(() -> EVENTS.check(BODY, Signature.header("whsec_x", BODY, NOW), NOW))
+    assertThatThrownBy(() -> EVENTS.check(BODY, StripeSignature.header("whsec_x", BODY, NOW), NOW))
         .isInstanceOf(Refused.class);
   }
 
@@ -65,9 +65,9 @@ class StripeEventsTest {
   void the_signature_is_checked_before_the_body_is_parsed() {
     byte[] broken = "{".getBytes(UTF_8);
 
-    assertThatThrownBy(() -> EVENTS.check(broken, Signature.header("whsec_new", BODY, NOW), NOW))
+    assertThatThrownBy(() -> EVENTS.check(broken, StripeSignature.header("whsec_new", BODY, NOW), NOW))
         .hasMessageContaining("signature is wrong");
-    assertThatThrownBy(() -> EVENTS.check(broken, Signature.header("whsec_new", broken, NOW), NOW))
+    assertThatThrownBy(() -> EVENTS.check(broken, StripeSignature.header("whsec_new", broken, NOW), NOW))
         .hasMessageContaining("not JSON");
   }
 
@@ -81,7 +81,7 @@ class StripeEventsTest {
   @Test
   void the_file_has_one_secret_a_line_and_nothing_else(@TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("secrets"), "\uFEFFwhsec_a\r\n\r\n whsec_b \r\n");
-    assertThat(StripeEvents.read(file).check(BODY, Signature.header("whsec_b", BODY, NOW), NOW))
+    assertThat(StripeEvents.read(file).check(BODY, StripeSignature.header("whsec_b", BODY, NOW), NOW))
         .isNotNull();
 
     Files.writeString(file, "sk_test_hidden");

@@ -11,12 +11,12 @@ import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
-import grapevine.standin.Call;
+import grapevine.standin.StripeOperation;
 import grapevine.standin.Ledger;
-import grapevine.standin.Mishaps.Mishap;
-import grapevine.standin.Mishaps.Service;
+import grapevine.standin.StripeFaults.Fault;
+import grapevine.standin.StripeFaults.Service;
 import grapevine.standin.Payment;
-import grapevine.standin.StandIn;
+import grapevine.standin.StripeStandIn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,13 +34,13 @@ class StripeProviderTest {
   private static final long NOW = 1_800_000_000_000L;
   private static final Checkout ORDER = checkout("order-1", "acct_roma", 2_450);
 
-  private StandIn standIn;
+  private StripeStandIn standIn;
   private Ledger ledger;
   private StripeProvider provider;
 
   @BeforeEach
   void start() throws IOException {
-    standIn = new StandIn(() -> NOW);
+    standIn = new StripeStandIn(() -> NOW);
     ledger = standIn.ledger();
     provider = provider(standIn.key(), "c1", Duration.ofMinutes(1));
   }
@@ -73,10 +73,10 @@ class StripeProviderTest {
     ProviderStatus refunded = provider.refund(ORDER, taken, refund("r1", 300), "refund");
     assertThat(refunded.refunds()).containsExactly(new Refunded("r1", 300, Refund.State.DONE, NOW));
     assertThat(refunded.takenPence()).isEqualTo(2_000);
-    assertThat(List.of(Call.values()))
-        .filteredOn(call -> standIn.mishaps().count(call) > 0)
-        .containsExactly(Call.OPEN, Call.READ, Call.CAPTURE, Call.REFUND)
-        .allMatch(call -> standIn.mishaps().count(call) == 1);
+    assertThat(List.of(StripeOperation.values()))
+        .filteredOn(call -> standIn.faults().count(call) > 0)
+        .containsExactly(StripeOperation.OPEN, StripeOperation.READ, StripeOperation.CAPTURE, StripeOperation.REFUND)
+        .allMatch(call -> standIn.faults().count(call) == 1);
   }
 
   @Test
@@ -130,7 +130,7 @@ class StripeProviderTest {
   @Test
   void a_refund_whose_answer_was_lost_is_made_once() throws Failure {
     ProviderStatus taken = taken(ORDER);
-    standIn.mishaps().next(Call.REFUND, Mishap.LOSE_ANSWER);
+    standIn.faults().next(StripeOperation.REFUND, Fault.LOSE_ANSWER);
 
     assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 300), "k")).isRefusal())
         .isFalse();
@@ -141,7 +141,7 @@ class StripeProviderTest {
   @Test
   void a_stored_error_never_makes_a_refund_try_another_key() throws Failure {
     ProviderStatus taken = taken(ORDER);
-    standIn.mishaps().next(Call.REFUND, Mishap.ERROR_AFTER);
+    standIn.faults().next(StripeOperation.REFUND, Fault.ERROR_AFTER);
 
     for (int tries = 0; tries < 3; tries++) {
       assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 300), "k")).isRefusal())
@@ -152,7 +152,7 @@ class StripeProviderTest {
 
   @Test
   void a_page_whose_answer_was_lost_is_opened_once() throws Failure {
-    standIn.mishaps().next(Call.OPEN, Mishap.LOSE_ANSWER);
+    standIn.faults().next(StripeOperation.OPEN, Fault.LOSE_ANSWER);
 
     assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
     assertThat(provider.open(ORDER, "open")).isEqualTo(provider.open(ORDER, "open"));
@@ -162,7 +162,7 @@ class StripeProviderTest {
   @Test
   void a_call_that_timed_out_may_still_take_the_money() throws Failure {
     ProviderStatus held = held(ORDER);
-    standIn.mishaps().next(Call.CAPTURE, Mishap.STALL);
+    standIn.faults().next(StripeOperation.CAPTURE, Fault.STALL);
     StripeProvider impatient = provider(standIn.key(), "c1", Duration.ofMillis(200));
 
     // On a busy machine, a call can run out of time before it has arrived.
@@ -172,25 +172,25 @@ class StripeProviderTest {
             () -> {
               assertThat(failure(() -> impatient.take(ORDER, held, 900, "k")).isRefusal())
                   .isFalse();
-              return standIn.mishaps().stalled() == 1;
+              return standIn.faults().stalled() == 1;
             });
     Failure inUse = failure(() -> provider.take(ORDER, held, 900, "k"));
     assertThat(inUse).hasMessageContaining("409");
     assertThat(inUse.isRefusal()).isFalse();
 
-    standIn.mishaps().resume();
+    standIn.faults().resume();
     assertThat(provider.take(ORDER, held, 900, "k").takenPence()).isEqualTo(900);
   }
 
   @Test
   void overload_an_outage_and_a_reused_key_are_not_refusals() throws Failure {
-    standIn.mishaps().next(Call.OPEN, Mishap.TOO_MANY);
+    standIn.faults().next(StripeOperation.OPEN, Fault.TOO_MANY);
     assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
 
-    standIn.mishaps().setService(Service.DOWN);
+    standIn.faults().setService(Service.DOWN);
     assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
 
-    standIn.mishaps().heal();
+    standIn.faults().heal();
     provider.open(ORDER, "open");
     assertThat(
             failure(() -> provider.open(checkout("order-1", "acct_roma", 99), "open")).isRefusal())
@@ -216,7 +216,7 @@ class StripeProviderTest {
         .hasNoCause();
     assertThat(wrongKey.isRefusal()).isFalse();
 
-    standIn.mishaps().disconnect("acct_roma");
+    standIn.faults().disconnect("acct_roma");
     Failure noAccess = failure(() -> provider.open(ORDER, "open"));
     assertThat(noAccess)
         .hasMessageContaining("key '[key]' does not have access to account 'acct_roma'")

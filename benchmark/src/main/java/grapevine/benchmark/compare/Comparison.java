@@ -26,13 +26,13 @@ record Comparison(List<Row> rows) {
       String system,
       long errors,
       boolean valid,
-      Spread requestsPerSecond,
+      MedianAndRange requestsPerSecond,
       double p50Millis,
       double p99Millis,
       double cpuMicrosPerRequest,
-      Spread throughputRatio,
-      Spread p99Ratio,
-      Spread cpuRatio) {}
+      MedianAndRange throughputRatio,
+      MedianAndRange p99Ratio,
+      MedianAndRange cpuRatio) {}
 
   private record Setting(String operation, int connections) {}
 
@@ -82,11 +82,11 @@ record Comparison(List<Row> rows) {
     return runs.stream().allMatch(Measurement::isValid);
   }
 
-  private static Spread spread(List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
-    return Spread.of(runs.stream().map(figure::applyAsDouble).toList());
+  private static MedianAndRange spread(List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
+    return MedianAndRange.of(runs.stream().map(figure::applyAsDouble).toList());
   }
 
-  private static Spread ratio(
+  private static MedianAndRange ratio(
       List<Measurement> baseline, List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
     if (runs.get(0).system().equals(BASELINE) || !areValid(baseline) || !areValid(runs)) {
       return null;
@@ -99,6 +99,6 @@ record Comparison(List<Row> rows) {
         }
       }
     }
-    return ratios.isEmpty() ? null : Spread.of(ratios);
+    return ratios.isEmpty() ? null : MedianAndRange.of(ratios);
   }
 }

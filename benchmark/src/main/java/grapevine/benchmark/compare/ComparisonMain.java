@@ -80,7 +80,7 @@ public final class ComparisonMain implements Callable<Integer> {
   }
 
   private static String share(List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
-    Spread spread = Spread.of(runs.stream().map(figure::applyAsDouble).toList());
+    MedianAndRange spread = MedianAndRange.of(runs.stream().map(figure::applyAsDouble).toList());
     return String.format(
         Locale.ROOT, "%.1f %% (at most %.1f %%)", spread.median() * 100, spread.max() * 100);
   }

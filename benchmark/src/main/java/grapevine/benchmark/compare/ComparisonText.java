@@ -45,7 +45,7 @@ final class ComparisonText {
     return text.toString();
   }
 
-  private static String ratio(Spread ratio) {
+  private static String ratio(MedianAndRange ratio) {
     return ratio == null
         ? ""
         : String.format(Locale.ROOT, "%.2f (%.2f..%.2f)", ratio.median(), ratio.min(), ratio.max());

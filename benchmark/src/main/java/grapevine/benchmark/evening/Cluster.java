@@ -46,10 +46,10 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Fills the directory, unless an earlier run has done that. */
-  void prepare(Country country) throws IOException {
+  void prepare(SyntheticCountry country) throws IOException {
     Path sizesFile = data.resolve(SIZES_FILE);
     if (Files.exists(sizesFile)) {
-      Sizes sizes = Json.read(Files.readAllBytes(sizesFile), Sizes.class);
+      DataSetSizes sizes = Json.read(Files.readAllBytes(sizesFile), DataSetSizes.class);
       if (!sizes.equals(country.sizes)) {
         throw new IOException(
             data
@@ -149,7 +149,7 @@ final class Cluster implements AutoCloseable {
     return ClusterKey.read(data.resolve("cluster.key"));
   }
 
-  private void writeBackup(Country country, Path database, Path backup) throws IOException {
+  private void writeBackup(SyntheticCountry country, Path database, Path backup) throws IOException {
     Path jar = clone.resolve("replica/target/grapevine-replica.jar");
     Path source = PROJECT.resolve("benchmark/evening/WriteBackup.java");
     Process writer =
@@ -166,7 +166,7 @@ final class Cluster implements AutoCloseable {
                 backup));
     String level = writer.inputReader(StandardCharsets.UTF_8).readLine();
     if (level != null) {
-      new Past(country, Integer.parseInt(level), writer.getOutputStream())
+      new OrderHistoryGenerator(country, Integer.parseInt(level), writer.getOutputStream())
           .write(System.currentTimeMillis());
     }
     await(writer, source.toString());

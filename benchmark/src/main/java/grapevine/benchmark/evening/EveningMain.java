@@ -1,6 +1,6 @@
 package grapevine.benchmark.evening;
 
-import grapevine.benchmark.http.Loop;
+import grapevine.benchmark.http.SelectorLoop;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,9 +65,9 @@ public final class EveningMain implements Callable<Integer> {
    */
   record Run(
       String directory,
-      Sizes sizes,
+      DataSetSizes sizes,
       Double startSeconds,
-      Evening.Streams streams,
+      EveningBenchmark.Streams streams,
       List<StepResult> steps,
       List<ClusterProcess.Memory> memory,
       Findings.Summary check,
@@ -100,14 +100,14 @@ public final class EveningMain implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
     try {
-      return measureAll(new Country(options.sizes()));
+      return measureAll(new SyntheticCountry(options.sizes()));
     } catch (IOException e) {
       spec.commandLine().getErr().println("evening.sh: " + e.getMessage());
       return NOT_MEASURED;
     }
   }
 
-  private int measureAll(Country country) throws IOException {
+  private int measureAll(SyntheticCountry country) throws IOException {
     if (options.isOnlyPreparing) {
       try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data)) {
         cluster.prepare(country);
@@ -140,19 +140,19 @@ public final class EveningMain implements Callable<Integer> {
     return new Report(options.isJson ? System.err : System.out);
   }
 
-  private Run measure(Country country, Path clone, Path data, boolean withPayments)
+  private Run measure(SyntheticCountry country, Path clone, Path data, boolean withPayments)
       throws IOException {
     Report report = report();
     Run run;
-    try (Receiver receiver = withPayments ? new Receiver() : null;
+    try (WebhookReceiver receiver = withPayments ? new WebhookReceiver() : null;
         Cluster cluster = new Cluster(clone, data);
-        Loop loop = new Loop()) {
+        SelectorLoop loop = new SelectorLoop()) {
       cluster.prepare(country);
       int frontEnds = options.victims.isEmpty() ? 1 : 2;
       StandInProcess standIn = withPayments ? cluster.startStandIn(options.port, frontEnds) : null;
       Double startSeconds = cluster.start(options.port, frontEnds);
       requireVictims(cluster);
-      Evening evening = new Evening(loop, country, cluster);
+      EveningBenchmark evening = new EveningBenchmark(loop, country, cluster);
       if (withPayments) {
         Report.say("giving each restaurant an account and a webhook");
         long began = System.nanoTime();
@@ -165,7 +165,7 @@ public final class EveningMain implements Callable<Integer> {
         evening.uploadPhotos(options.photos);
       }
       Report.say("opening the streams");
-      Evening.Streams streams = evening.openStreams(options.followers());
+      EveningBenchmark.Streams streams = evening.openStreams(options.followers());
       report.opened(clone, country.sizes, startSeconds, streams);
       List<StepResult> steps;
       RetentionRun.Result retained = null;
@@ -213,7 +213,7 @@ public final class EveningMain implements Callable<Integer> {
     }
   }
 
-  private List<StepResult> warmUp(Evening evening, List<Double> rates, Report report)
+  private List<StepResult> warmUp(EveningBenchmark evening, List<Double> rates, Report report)
       throws IOException {
     List<StepResult> steps = new ArrayList<>();
     if (options.warmUpSeconds > 0) {
@@ -223,7 +223,7 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  private List<StepResult> stepsDuring(RetentionRun retention, Evening evening, Report report)
+  private List<StepResult> stepsDuring(RetentionRun retention, EveningBenchmark evening, Report report)
       throws IOException {
     retention.readSamples();
     List<StepResult> steps = warmUp(evening, options.rates, report);
@@ -237,7 +237,7 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  private List<StepResult> steps(Evening evening, List<Double> rates, Report report)
+  private List<StepResult> steps(EveningBenchmark evening, List<Double> rates, Report report)
       throws IOException {
     List<StepResult> steps = warmUp(evening, rates, report);
     int misses = 0;

@@ -145,8 +145,8 @@ final class EveningOptions {
   @Option(names = "--json", description = "Print JSON; the table then goes to standard error.")
   boolean isJson;
 
-  Sizes sizes() {
-    return new Sizes(towns, restaurants, couriers, history, open, hasRetention ? true : null);
+  DataSetSizes sizes() {
+    return new DataSetSizes(towns, restaurants, couriers, history, open, hasRetention ? true : null);
   }
 
   boolean measuresPayments() {
@@ -167,7 +167,7 @@ final class EveningOptions {
 
   /** The message of a refusal is for the user. */
   void check() {
-    requireRange("--towns", towns, 1, Country.TOWNS_MAX);
+    requireRange("--towns", towns, 1, SyntheticCountry.TOWNS_MAX);
     requireRange("--restaurants", restaurants, towns, STREAMS_MAX);
     requireRange("--couriers", couriers, towns, STREAMS_MAX);
     requireRange("--history", history, 0, 10_000_000);

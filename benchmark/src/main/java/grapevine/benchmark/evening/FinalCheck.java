@@ -2,7 +2,7 @@ package grapevine.benchmark.evening;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.evening.Findings.Outcome;
-import grapevine.benchmark.evening.Screen.Watch;
+import grapevine.benchmark.evening.LiveOrderList.Watch;
 import grapevine.benchmark.http.JsonText;
 import grapevine.common.Json;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class FinalCheck {
   private static final long ROUND_MILLIS = 180_000;
   private static final long MILLIS_A_LOOK = 10;
 
-  private final Evening evening;
+  private final EveningBenchmark evening;
   private final Deque<Look> waiting = new ArrayDeque<>();
   private final Set<Look> open = new LinkedHashSet<>();
   private int running;
@@ -41,7 +41,7 @@ final class FinalCheck {
 
     abstract void begin();
 
-    void get(Client client, String path, Outcome ifUnknown, Consumer<String> then) {
+    void get(UserDevice client, String path, Outcome ifUnknown, Consumer<String> then) {
       evening.calls.get(
           client,
           path,
@@ -67,13 +67,13 @@ final class FinalCheck {
     }
   }
 
-  FinalCheck(Evening evening) {
+  FinalCheck(EveningBenchmark evening) {
     this.evening = evening;
   }
 
-  void run(List<LiveScreens> standing, Collection<WholeOrder> orders) throws IOException {
+  void run(List<EventStreamClient> standing, Collection<OrderLifecycle> orders) throws IOException {
     standing.forEach(this::add);
-    for (WholeOrder order : orders) {
+    for (OrderLifecycle order : orders) {
       if (order.acknowledged() != null) {
         open.add(new ReadBack(order));
         add(order.following);
@@ -94,10 +94,10 @@ final class FinalCheck {
   }
 
   /** Says what is wrong with an order that was read back; empty if nothing is. */
-  static Optional<String> faultOf(String order, Step acknowledged, String courierId) {
+  static Optional<String> faultOf(String order, OrderStep acknowledged, String courierId) {
     JsonNode read = Json.read(order, JsonNode.class);
     List<String> events = read.path("events").findValuesAsText("status");
-    for (Step step : Step.ALL) {
+    for (OrderStep step : OrderStep.ALL) {
       int count = Collections.frequency(events, step.status.name());
       if (count > 1 || (count == 0 && step.compareTo(acknowledged) <= 0)) {
         return Optional.of("has the events " + events + " after " + acknowledged.word);
@@ -105,14 +105,14 @@ final class FinalCheck {
     }
     SeenOrder seen = SeenOrder.allIn(order).get(0);
     boolean isClaimLost =
-        acknowledged.compareTo(Step.CLAIM) >= 0 && !courierId.equals(seen.courier());
+        acknowledged.compareTo(OrderStep.CLAIM) >= 0 && !courierId.equals(seen.courier());
     return isClaimLost || seen.status().compareTo(acknowledged.status) < 0
         ? Optional.of("is " + seen + " after " + acknowledged.word + " with " + courierId)
         : Optional.empty();
   }
 
   /** Says where a screen differs from the list that GET has returned; empty if nowhere. */
-  static Optional<String> faultOf(Screen screen, List<SeenOrder> read, boolean hasMore) {
+  static Optional<String> faultOf(LiveOrderList screen, List<SeenOrder> read, boolean hasMore) {
     if (!screen.hasList()) {
       return Optional.of("never received its list");
     }
@@ -129,9 +129,9 @@ final class FinalCheck {
         : Optional.empty();
   }
 
-  private void add(LiveScreens stream) {
-    for (Screen screen : stream.screens) {
-      if (evening.audience.hasWholePages() && !screen.hasList()) {
+  private void add(EventStreamClient stream) {
+    for (LiveOrderList screen : stream.screens) {
+      if (evening.subscribers.hasWholePages() && !screen.hasList()) {
         evening.findings.add(Outcome.SCREEN_REFUSED, screen.watch.path());
       } else {
         open.add(new Comparison(stream, screen));
@@ -147,10 +147,10 @@ final class FinalCheck {
   }
 
   private final class Comparison extends Look {
-    private final LiveScreens stream;
-    private final Screen screen;
+    private final EventStreamClient stream;
+    private final LiveOrderList screen;
 
-    Comparison(LiveScreens stream, Screen screen) {
+    Comparison(EventStreamClient stream, LiveOrderList screen) {
       this.stream = stream;
       this.screen = screen;
     }
@@ -185,9 +185,9 @@ final class FinalCheck {
 
   /** Each customer orders once, so a second order in their list was placed by a retry. */
   private final class ReadBack extends Look {
-    private final WholeOrder order;
+    private final OrderLifecycle order;
 
-    ReadBack(WholeOrder order) {
+    ReadBack(OrderLifecycle order) {
       this.order = order;
     }
 

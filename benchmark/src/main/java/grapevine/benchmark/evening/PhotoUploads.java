@@ -1,10 +1,10 @@
 package grapevine.benchmark.evening;
 
-import grapevine.benchmark.evening.Calls.Answer;
-import grapevine.benchmark.evening.Country.Account;
-import grapevine.benchmark.evening.Country.Restaurant;
+import grapevine.benchmark.evening.RetryingCalls.Answer;
+import grapevine.benchmark.evening.SyntheticCountry.Account;
+import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
 import grapevine.benchmark.http.FrontEndAddress;
-import grapevine.benchmark.http.Loop;
+import grapevine.benchmark.http.SelectorLoop;
 import grapevine.benchmark.load.Latency;
 import java.io.IOException;
 import java.net.Proxy;
@@ -26,7 +26,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import grapevine.benchmark.load.LatencyHistogram;
 
-/** Simulates owners who upload photos as the kitchen page does: each uploads 20 in sequence, and assigns them to dishes. Their start times are spread over a load step. Each owner has a thread, because the {@link Loop} sends only requests that fit into a socket's buffer. */
+/** Simulates owners who upload photos as the kitchen page does: each uploads 20 in sequence, and assigns them to dishes. Their start times are spread over a load step. Each owner has a thread, because the {@link SelectorLoop} sends only requests that fit into a socket's buffer. */
 final class PhotoUploads {
   private static final int PHOTOS_PER_OWNER = 20;
   private static final int OWNERS_AT_ONCE = 8;
@@ -44,9 +44,9 @@ final class PhotoUploads {
           .writeTimeout(PATIENCE)
           .build();
   private final int count;
-  private final PhonePhotos photos;
+  private final SyntheticPhotos photos;
   private final List<Restaurant> restaurants;
-  private final Function<Account, Client> clients;
+  private final Function<Account, UserDevice> clients;
   private int ownersSoFar;
 
   /**
@@ -66,9 +66,9 @@ final class PhotoUploads {
 
   PhotoUploads(
       int count,
-      PhonePhotos photos,
+      SyntheticPhotos photos,
       List<Restaurant> restaurants,
-      Function<Account, Client> clients) {
+      Function<Account, UserDevice> clients) {
     this.count = count;
     this.photos = photos;
     this.restaurants = restaurants;
@@ -85,7 +85,7 @@ final class PhotoUploads {
       int share = Math.min(PHOTOS_PER_OWNER, count - first);
       long delayMillis = stepMillis * first / count;
       Restaurant restaurant = restaurants.get(number % restaurants.size());
-      Client owner = clients.apply(restaurant.owner()).twin();
+      UserDevice owner = clients.apply(restaurant.owner()).twin();
       owners.add(
           CompletableFuture.runAsync(
               () -> round.upload(owner, restaurant, number * PHOTOS_PER_OWNER, share),
@@ -112,7 +112,7 @@ final class PhotoUploads {
       endNanos = beganNanos + TimeUnit.MILLISECONDS.toNanos(stepMillis);
     }
 
-    void upload(Client owner, Restaurant restaurant, int firstPhoto, int share) {
+    void upload(UserDevice owner, Restaurant restaurant, int firstPhoto, int share) {
       String path = "/v1/restaurants/" + restaurant.id();
       for (int i = 0; i < share; i++) {
         RequestBody file = RequestBody.create(photos.numbered(firstPhoto + i), FILE);
@@ -138,7 +138,7 @@ final class PhotoUploads {
           new TreeMap<>(failures));
     }
 
-    private Answer call(Client owner, String method, String path, RequestBody body) {
+    private Answer call(UserDevice owner, String method, String path, RequestBody body) {
       long untilNanos = System.nanoTime() + PATIENCE.toNanos();
       while (true) {
         FrontEndAddress frontEnd = owner.frontEnd();
@@ -151,7 +151,7 @@ final class PhotoUploads {
                     .header(identity[0], identity[1])
                     .method(method, body)
                     .build());
-        if ((answer.status() != 0 && !Calls.REPEATED.contains(answer.status()))
+        if ((answer.status() != 0 && !RetryingCalls.REPEATED.contains(answer.status()))
             || System.nanoTime() > untilNanos) {
           return answer;
         }

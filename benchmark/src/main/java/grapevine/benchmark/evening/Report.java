@@ -1,7 +1,7 @@
 package grapevine.benchmark.evening;
 
 import grapevine.benchmark.load.Latency;
-import grapevine.benchmark.report.Figures;
+import grapevine.benchmark.report.NumberFormatter;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +20,7 @@ record Report(PrintStream out) {
   /**
    * @param startSeconds null if the cluster ran already
    */
-  void opened(Path clone, Sizes sizes, Double startSeconds, Evening.Streams streams) {
+  void opened(Path clone, DataSetSizes sizes, Double startSeconds, EveningBenchmark.Streams streams) {
     line("%s, with %s", clone, sizes.asOptions());
     if (startSeconds != null) {
       line("All processes were ready %.1f s after their start.", startSeconds);
@@ -53,10 +53,10 @@ record Report(PrintStream out) {
     out.printf(
         ROW,
         step.warmUp() ? "warm" : step.held() ? "held" : "MISS",
-        Figures.perSecond(step.rate()),
-        Figures.count(step.orders()),
-        Figures.count(step.orders() - step.delivered()),
-        Figures.count(step.refusals().values().stream().mapToLong(Integer::longValue).sum()),
+        NumberFormatter.perSecond(step.rate()),
+        NumberFormatter.count(step.orders()),
+        NumberFormatter.count(step.orders() - step.delivered()),
+        NumberFormatter.count(step.refusals().values().stream().mapToLong(Integer::longValue).sum()),
         times(step.calls()),
         times(step.kitchensSee()),
         times(step.couriersSee()),
@@ -139,7 +139,7 @@ record Report(PrintStream out) {
   }
 
   void held(double rate) {
-    line("holds %s whole orders a second", Figures.perSecond(rate));
+    line("holds %s whole orders a second", NumberFormatter.perSecond(rate));
   }
 
   void connected(int restaurants, double seconds) {
@@ -151,15 +151,15 @@ record Report(PrintStream out) {
   void compared(double plain, double withPayments) {
     line(
         "with payments it holds %s whole orders a second, and %s without%s",
-        Figures.perSecond(withPayments),
-        Figures.perSecond(plain),
+        NumberFormatter.perSecond(withPayments),
+        NumberFormatter.perSecond(plain),
         plain == 0 ? "" : format(": %.0f %%", Math.floor(100 * withPayments / plain)));
   }
 
   private static String times(Latency latency) {
     return latency.count() == 0
         ? "-"
-        : Figures.millis(latency.p50Micros()) + "/" + Figures.millis(latency.p99Micros());
+        : NumberFormatter.millis(latency.p50Micros()) + "/" + NumberFormatter.millis(latency.p99Micros());
   }
 
   private void line(String format, Object... values) {

@@ -1,10 +1,10 @@
 package grapevine.benchmark.evening;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.benchmark.evening.Calls.Answer;
-import grapevine.benchmark.evening.Country.Restaurant;
+import grapevine.benchmark.evening.RetryingCalls.Answer;
+import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
 import grapevine.benchmark.evening.Findings.Outcome;
-import grapevine.benchmark.report.Figures;
+import grapevine.benchmark.report.NumberFormatter;
 import grapevine.common.Json;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
@@ -22,17 +22,17 @@ final class RetentionRun {
   static final int MONTHS = 13;
 
   /** The credential of the cluster opens no orders. */
-  static final Country.Account OPERATOR = Country.Account.named("operator0", Role.OPERATOR);
+  static final SyntheticCountry.Account OPERATOR = SyntheticCountry.Account.named("operator0", Role.OPERATOR);
 
   private static final int ORDERS_SAMPLED = 200;
   private static final int RESTAURANTS_SAMPLED = 10;
   private static final long POLL_MILLIS = 1_000;
   private static final long NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
-  private final Evening evening;
-  private final Country country;
+  private final EveningBenchmark evening;
+  private final SyntheticCountry country;
   private final Cluster cluster;
-  private final Client operator;
+  private final UserDevice operator;
   private final Map<String, Double> stageSeconds = new LinkedHashMap<>();
   private Map<String, JsonNode> ordersBefore;
   private Map<String, JsonNode> takingsBefore;
@@ -51,11 +51,11 @@ final class RetentionRun {
       Map<String, Long> bytesBefore,
       Map<String, Long> bytesAfter) {}
 
-  RetentionRun(Evening evening, Country country, Cluster cluster) {
+  RetentionRun(EveningBenchmark evening, SyntheticCountry country, Cluster cluster) {
     this.evening = evening;
     this.country = country;
     this.cluster = cluster;
-    operator = evening.audience.of(OPERATOR);
+    operator = evening.subscribers.of(OPERATOR);
   }
 
   /** Call it before the warm-up, because it reads much. */
@@ -78,7 +78,7 @@ final class RetentionRun {
   }
 
   String progress() {
-    return "retention is " + stage + ", and " + Figures.count(erased) + " orders are erased";
+    return "retention is " + stage + ", and " + NumberFormatter.count(erased) + " orders are erased";
   }
 
   /** Adds what it finds to the evening's findings. */
@@ -107,7 +107,7 @@ final class RetentionRun {
 
   /** Whether an order had its customer's details, has lost them, and has kept its total. */
   static boolean isErased(JsonNode before, JsonNode after) {
-    DeliverTo door = WholeOrder.DOOR;
+    DeliverTo door = OrderLifecycle.DOOR;
     return before.toString().contains(door.name())
         && Stream.of(door.name(), door.line1(), door.phone()).noneMatch(after.toString()::contains)
         && after.path("totalPence").equals(before.get("totalPence"));
@@ -142,7 +142,7 @@ final class RetentionRun {
     long last = country.sizes.history() - 1L;
     for (int i = 0; i < ORDERS_SAMPLED; i++) {
       String path =
-          "/v1/orders/" + Country.orderId(Past.finishedOrder(last * i / (ORDERS_SAMPLED - 1)));
+          "/v1/orders/" + SyntheticCountry.orderId(OrderHistoryGenerator.finishedOrder(last * i / (ORDERS_SAMPLED - 1)));
       orders.put(path, await(path, then -> evening.calls.get(operator, path, then)));
     }
     return orders;
@@ -152,7 +152,7 @@ final class RetentionRun {
     Map<String, JsonNode> takings = new LinkedHashMap<>();
     for (Restaurant restaurant : country.restaurants.stream().limit(RESTAURANTS_SAMPLED).toList()) {
       String path = "/v1/restaurants/" + restaurant.id() + "/takings" + daysOfHistory();
-      Client owner = evening.audience.of(restaurant.owner());
+      UserDevice owner = evening.subscribers.of(restaurant.owner());
       takings.put(path, await(path, then -> evening.calls.get(owner, path, then)));
     }
     return takings;
@@ -161,7 +161,7 @@ final class RetentionRun {
   private String daysOfHistory() {
     JsonNode first = ordersBefore.values().iterator().next();
     BusinessDay from = BusinessDay.at(Rfc3339.toMillis(first.path("placedAt").asText()));
-    return "?from=" + from.date() + "&to=" + from.plus(Past.HISTORY_DAYS + 1).date();
+    return "?from=" + from.date() + "&to=" + from.plus(OrderHistoryGenerator.HISTORY_DAYS + 1).date();
   }
 
   private JsonNode await(String path, Consumer<Consumer<Answer>> call) throws IOException {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fields of an order that a {@link Screen} keeps.
+ * The fields of an order that a {@link LiveOrderList} keeps.
  *
  * @param courier null if nobody has claimed it
  * @param paymentUrl null unless the customer can pay there

@@ -20,7 +20,7 @@ public final class ConnectionPool {
   // a request is sent on it.
   private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
-  private final Loop loop;
+  private final SelectorLoop loop;
   private final int connectionsMax;
   private final long timeoutNanos;
   private final Set<Line> lines = new LinkedHashSet<>();
@@ -32,7 +32,7 @@ public final class ConnectionPool {
    * @param connectionsMax to all front ends together; this also limits the outstanding requests
    * @param timeoutNanos counts from when a request is due
    */
-  public ConnectionPool(Loop loop, int connectionsMax, long timeoutNanos) {
+  public ConnectionPool(SelectorLoop loop, int connectionsMax, long timeoutNanos) {
     this.loop = loop;
     this.connectionsMax = connectionsMax;
     this.timeoutNanos = timeoutNanos;
@@ -82,9 +82,9 @@ public final class ConnectionPool {
   }
 
   /** A connection with at most one request at a time. */
-  private final class Line implements Loop.Reader {
+  private final class Line implements SelectorLoop.Reader {
     private final FrontEndAddress frontEnd;
-    private final Loop.Connection connection;
+    private final SelectorLoop.Connection connection;
     private ByteArrayOutputStream begun;
     private long idleSinceNanos;
 

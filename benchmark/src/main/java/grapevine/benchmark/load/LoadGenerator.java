@@ -5,7 +5,7 @@ import grapevine.benchmark.http.Exchange;
 import grapevine.benchmark.http.Failure;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.http.HttpAnswer;
-import grapevine.benchmark.http.Loop;
+import grapevine.benchmark.http.SelectorLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -25,7 +25,7 @@ public final class LoadGenerator implements AutoCloseable {
   private static final long STEP_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
   private final LoadSettings settings;
-  private final Loop loop = new Loop();
+  private final SelectorLoop loop = new SelectorLoop();
   private final ConnectionPool pool;
   private final RequestWriter writer;
   private final List<Customer> customers;
@@ -58,7 +58,7 @@ public final class LoadGenerator implements AutoCloseable {
     List<Customer> without = settings.mix().reads() ? customers : List.of();
     while (!without.isEmpty() && System.nanoTime() - deadline < 0) {
       // All of it is warm-up, so nothing is counted.
-      new Step(Mix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0))
+      new Step(RequestMix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0))
           .runClosed(Math.min(PREPARING_CONNECTIONS, settings.connectionsMax()), without.size());
       without = without.stream().filter(customer -> !customer.hasOrder()).toList();
     }
@@ -97,11 +97,11 @@ public final class LoadGenerator implements AutoCloseable {
 
   /** A running step: its requests and their counts. */
   private final class Step {
-    private final Mix mix;
+    private final RequestMix mix;
     private final Deque<Customer> waiting;
     private final Window window;
-    private final StepTally tally;
-    private final GeneratorCost cost;
+    private final StepCounter statistics;
+    private final GeneratorCpuTime cost;
 
     /** Whether an open loop has a timer for its next request. */
     private boolean isScheduled;
@@ -112,15 +112,15 @@ public final class LoadGenerator implements AutoCloseable {
     /**
      * @param waiting never runs out, because there are more customers than outstanding requests
      */
-    Step(Mix mix, Deque<Customer> waiting, Window window) {
+    Step(RequestMix mix, Deque<Customer> waiting, Window window) {
       this.mix = mix;
       this.waiting = waiting;
       this.window = window;
-      tally =
-          new StepTally(
+      statistics =
+          new StepCounter(
               window.startNanos(),
               (int) TimeUnit.NANOSECONDS.toSeconds(window.endNanos() - window.startNanos()));
-      cost = new GeneratorCost(window.startNanos());
+      cost = new GeneratorCpuTime(window.startNanos());
     }
 
     /** Returns when the schedule has ended, and each request has been answered or has failed. */
@@ -166,7 +166,7 @@ public final class LoadGenerator implements AutoCloseable {
       Request request = new Request(dueNanos);
       if (!pool.send(settings.frontEnds().get(turn++ % settings.frontEnds().size()), request)) {
         waiting.addLast(request.customer);
-        tally.notSent(request.kind, request);
+        statistics.notSent(request.kind, request);
       }
     }
 
@@ -176,11 +176,11 @@ public final class LoadGenerator implements AutoCloseable {
           connections,
           window.startMillis(),
           settings.seconds(),
-          tally.total(),
-          tally.byKind(),
-          tally.lag(),
+          statistics.total(),
+          statistics.byKind(),
+          statistics.lag(),
           cost.microsPerRequest(),
-          tally.perSecond());
+          statistics.perSecond());
     }
 
     /** The request of the customer whose turn it is. */
@@ -205,14 +205,14 @@ public final class LoadGenerator implements AutoCloseable {
       protected void answered(HttpAnswer answer, long nowNanos) {
         customer.learn(answer);
         waiting.addLast(customer);
-        tally.answered(kind, this, answer, nowNanos);
+        statistics.answered(kind, this, answer, nowNanos);
         continueClosedLoop();
       }
 
       @Override
       protected void failed(Failure failure) {
         waiting.addLast(customer);
-        tally.failed(kind, this, failure);
+        statistics.failed(kind, this, failure);
         continueClosedLoop();
       }
     }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record LoadSettings(
     List<FrontEndAddress> frontEnds,
-    Mix mix,
+    RequestMix mix,
     boolean isPoisson,
     int connectionsMax,
     int customers,

@@ -22,7 +22,7 @@ public record StepResult(
     Map<RequestKind, RequestCounts> byKind,
     Latency lag,
     double generatorCpuMicrosPerRequest,
-    List<SecondCounts> perSecond) {
+    List<PerSecondCounts> perSecond) {
   public StepResult {
     byKind = Collections.unmodifiableMap(new EnumMap<>(byKind));
     perSecond = List.copyOf(perSecond);

@@ -94,7 +94,7 @@ public final class LatencyPlot {
       double load = loadMax / HEADROOM * i / (X_MARKS - 1);
       add(
           "<text x=\"%.1f\" y=\"%d\" text-anchor=\"middle\">%s</text>",
-          x(load), floor + 18, Figures.perSecond(Math.rint(load)));
+          x(load), floor + 18, NumberFormatter.perSecond(Math.rint(load)));
     }
     boolean isOpen = steps.stream().allMatch(step -> step.offeredPerSecond() != null);
     add(

@@ -1,6 +1,6 @@
 package grapevine.benchmark.report;
 
-import grapevine.benchmark.load.Mix;
+import grapevine.benchmark.load.RequestMix;
 import grapevine.benchmark.load.StepResult;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
 public record RunResult(
     String startedAt,
     List<String> frontEnds,
-    Mix mix,
+    RequestMix mix,
     String arrivals,
     int customers,
     int connectionsMax,

@@ -39,7 +39,7 @@ public final class TextReport {
     run.steps().forEach(step -> lines.addAll(notes(step)));
     if (run.peakPerSecond() != null) {
       lines.add(
-          "peak: " + Figures.perSecond(run.peakPerSecond()) + " successful answers per second");
+          "peak: " + NumberFormatter.perSecond(run.peakPerSecond()) + " successful answers per second");
     }
     return lines;
   }
@@ -49,22 +49,22 @@ public final class TextReport {
     return line(
         load(step),
         kind.name().toLowerCase(Locale.ROOT),
-        Figures.perSecond(counts.goodPerSecond()),
-        Figures.millis(latency.p50Micros()),
-        Figures.millis(latency.p90Micros()),
-        Figures.millis(latency.p99Micros()),
-        Figures.millis(latency.p999Micros()),
-        Figures.millis(latency.maxMicros()),
-        Figures.count(counts.refused()),
-        Figures.count(counts.timedOut()),
-        Figures.count(counts.broken()),
-        Figures.count(counts.notSent()));
+        NumberFormatter.perSecond(counts.goodPerSecond()),
+        NumberFormatter.millis(latency.p50Micros()),
+        NumberFormatter.millis(latency.p90Micros()),
+        NumberFormatter.millis(latency.p99Micros()),
+        NumberFormatter.millis(latency.p999Micros()),
+        NumberFormatter.millis(latency.maxMicros()),
+        NumberFormatter.count(counts.refused()),
+        NumberFormatter.count(counts.timedOut()),
+        NumberFormatter.count(counts.broken()),
+        NumberFormatter.count(counts.notSent()));
   }
 
   private static String load(StepResult step) {
     return step.offeredPerSecond() != null
-        ? Figures.perSecond(step.offeredPerSecond())
-        : Figures.count(step.connections());
+        ? NumberFormatter.perSecond(step.offeredPerSecond())
+        : NumberFormatter.count(step.connections());
   }
 
   private static List<String> notes(StepResult step) {
@@ -79,11 +79,11 @@ public final class TextReport {
                 kind.getKey().name().toLowerCase(Locale.ROOT),
                 refusal.status(),
                 refusal.code(),
-                Figures.count(refusal.count()),
-                Figures.millis(refusal.latency().p50Micros()),
-                Figures.millis(refusal.latency().p99Micros()),
-                Figures.millis(refusal.latency().p999Micros()),
-                Figures.millis(refusal.latency().maxMicros())));
+                NumberFormatter.count(refusal.count()),
+                NumberFormatter.millis(refusal.latency().p50Micros()),
+                NumberFormatter.millis(refusal.latency().p99Micros()),
+                NumberFormatter.millis(refusal.latency().p999Micros()),
+                NumberFormatter.millis(refusal.latency().maxMicros())));
       }
     }
     notes.add(
@@ -92,9 +92,9 @@ public final class TextReport {
             "%9s generator: %s us of CPU per request, late by p50 %s ms, p99 %s, max %s%s",
             load(step),
             step.generatorCpuMicrosPerRequest(),
-            Figures.millis(step.lag().p50Micros()),
-            Figures.millis(step.lag().p99Micros()),
-            Figures.millis(step.lag().maxMicros()),
+            NumberFormatter.millis(step.lag().p50Micros()),
+            NumberFormatter.millis(step.lag().p99Micros()),
+            NumberFormatter.millis(step.lag().maxMicros()),
             step.lag().p99Micros() > LAG_MICROS_MAX ? " (it had too little CPU)" : ""));
     return notes;
   }

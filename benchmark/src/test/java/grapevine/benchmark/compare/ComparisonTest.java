@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class ComparisonTest {
   @Test
   void the_median_of_an_even_number_lies_between_the_middle_two() {
-    assertThat(Spread.of(List.of(4.0, 1.0, 2.0, 9.0))).isEqualTo(new Spread(3, 1, 9));
-    assertThat(Spread.of(List.of(7.0, 1.0, 2.0))).isEqualTo(new Spread(2, 1, 7));
+    assertThat(MedianAndRange.of(List.of(4.0, 1.0, 2.0, 9.0))).isEqualTo(new MedianAndRange(3, 1, 9));
+    assertThat(MedianAndRange.of(List.of(7.0, 1.0, 2.0))).isEqualTo(new MedianAndRange(2, 1, 7));
   }
 
   @Test
@@ -27,13 +27,13 @@ class ComparisonTest {
 
     Comparison.Row ours = comparison.rows().get(0);
     Comparison.Row theirs = comparison.rows().get(1);
-    assertThat(ours.requestsPerSecond()).isEqualTo(new Spread(800, 300, 1000));
+    assertThat(ours.requestsPerSecond()).isEqualTo(new MedianAndRange(800, 300, 1000));
     assertThat(ours.p99Millis()).isEqualTo(30);
     assertThat(ours.throughputRatio()).isNull();
-    assertThat(theirs.throughputRatio()).isEqualTo(new Spread(0.4, 0.3, 0.5));
-    assertThat(theirs.p99Ratio()).isEqualTo(new Spread(1.5, 40.0 / 30, 2));
+    assertThat(theirs.throughputRatio()).isEqualTo(new MedianAndRange(0.4, 0.3, 0.5));
+    assertThat(theirs.p99Ratio()).isEqualTo(new MedianAndRange(1.5, 40.0 / 30, 2));
     assertThat(theirs.cpuMicrosPerRequest()).isEqualTo(100);
-    assertThat(theirs.cpuRatio()).isEqualTo(new Spread(4, 4, 4));
+    assertThat(theirs.cpuRatio()).isEqualTo(new MedianAndRange(4, 4, 4));
     assertThat(comparison.isValid()).isTrue();
   }
 

@@ -3,9 +3,9 @@ package grapevine.benchmark.evening;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import grapevine.benchmark.evening.Calls.Answer;
+import grapevine.benchmark.evening.RetryingCalls.Answer;
 import grapevine.benchmark.http.FrontEndAddress;
-import grapevine.benchmark.http.Loop;
+import grapevine.benchmark.http.SelectorLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,10 +31,10 @@ class FailOverTest {
   @Test
   void a_call_is_repeated_at_the_next_front_end_with_the_same_key() throws IOException {
     FrontEndAddress first = frontEnd("Idempotency-Key", 504, "{\"code\":\"OUTCOME_UNKNOWN\"}");
-    Client client = new Client("A: b", List.of(first, frontEnd("Idempotency-Key", 201, "{}")), 0);
+    UserDevice client = new UserDevice("A: b", List.of(first, frontEnd("Idempotency-Key", 201, "{}")), 0);
     List<Answer> answers = new ArrayList<>();
-    try (Loop loop = new Loop()) {
-      new Calls(loop, refusals::add).post(client, "/", null, "key", "{}", answers::add);
+    try (SelectorLoop loop = new SelectorLoop()) {
+      new RetryingCalls(loop, refusals::add).post(client, "/", null, "key", "{}", answers::add);
       loop.runUntil(() -> !answers.isEmpty(), PATIENCE_MILLIS);
     }
     assertThat(answers).containsExactly(new Answer(201, "{}", null));
@@ -49,10 +49,10 @@ class FailOverTest {
     String withoutId = "data: " + Shown.order("o-a", "ACCEPTED") + "\n\n";
     String after = "data: " + Shown.order("o-a", "READY") + "\n\n";
     FrontEndAddress first = frontEnd("Last-Event-ID", 200, before + withoutId);
-    Client client = new Client("A: b", List.of(first, frontEnd("Last-Event-ID", 200, after)), 0);
+    UserDevice client = new UserDevice("A: b", List.of(first, frontEnd("Last-Event-ID", 200, after)), 0);
     Shown shown = new Shown(null, 50);
-    try (Loop loop = new Loop()) {
-      new LiveScreens(loop, client, "/", List.of(shown.screen), refusals::add).open(null);
+    try (SelectorLoop loop = new SelectorLoop()) {
+      new EventStreamClient(loop, client, "/", List.of(shown.screen), refusals::add).open(null);
       loop.runUntil(() -> shown.news.size() >= 3, PATIENCE_MILLIS);
     }
     assertThat(shown.news).startsWith("o-a PLACED", "o-a ACCEPTED", "o-a READY");

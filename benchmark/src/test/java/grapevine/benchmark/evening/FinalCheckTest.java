@@ -43,18 +43,18 @@ class FinalCheckTest {
   @Test
   void an_order_may_have_a_step_whose_answer_was_lost() {
     String read = order("o-a", "PREPARING", "a-1", PREPARING);
-    assertThat(faultOf(read, Step.PREPARE, "a-1")).isEmpty();
-    assertThat(faultOf(read, Step.CLAIM, "a-1")).isEmpty();
+    assertThat(faultOf(read, OrderStep.PREPARE, "a-1")).isEmpty();
+    assertThat(faultOf(read, OrderStep.CLAIM, "a-1")).isEmpty();
   }
 
   @Test
   void an_order_is_wrong_if_an_acknowledged_step_is_lost_or_there_twice() {
     List<String> twice = List.of("PLACED", "ACCEPTED", "ACCEPTED");
-    assertThat(faultOf(order("o-a", "PREPARING", "a-1", PREPARING), Step.READY, "a-1")).isPresent();
-    assertThat(faultOf(order("o-a", "ACCEPTED", "a-1", PREPARING), Step.PREPARE, "a-1"))
+    assertThat(faultOf(order("o-a", "PREPARING", "a-1", PREPARING), OrderStep.READY, "a-1")).isPresent();
+    assertThat(faultOf(order("o-a", "ACCEPTED", "a-1", PREPARING), OrderStep.PREPARE, "a-1"))
         .isPresent();
-    assertThat(faultOf(order("o-a", "PREPARING", null, PREPARING), Step.CLAIM, "a-1")).isPresent();
-    assertThat(faultOf(order("o-a", "ACCEPTED", null, twice), Step.ACCEPT, "a-1")).isPresent();
+    assertThat(faultOf(order("o-a", "PREPARING", null, PREPARING), OrderStep.CLAIM, "a-1")).isPresent();
+    assertThat(faultOf(order("o-a", "ACCEPTED", null, twice), OrderStep.ACCEPT, "a-1")).isPresent();
   }
 
   @Test

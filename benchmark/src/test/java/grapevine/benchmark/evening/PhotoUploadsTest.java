@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import grapevine.benchmark.evening.Country.Restaurant;
+import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.frontend.photo.PhotoConverter;
@@ -34,15 +34,15 @@ class PhotoUploadsTest {
     server.createContext("/", this::answer);
     server.start();
     var frontEnd = FrontEndAddress.parse("http://127.0.0.1:" + server.getAddress().getPort());
-    List<Restaurant> restaurants = new Country(new Sizes(1, 1, 1, 0, 0, null)).restaurants;
+    List<Restaurant> restaurants = new SyntheticCountry(new DataSetSizes(1, 1, 1, 0, 0, null)).restaurants;
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     try {
       PhotoUploads uploads =
           new PhotoUploads(
               3,
-              new PhonePhotos(1),
+              new SyntheticPhotos(1),
               restaurants,
-              owner -> new Client("Authorization: Bearer s", List.of(frontEnd), 0));
+              owner -> new UserDevice("Authorization: Bearer s", List.of(frontEnd), 0));
       new Report(new PrintStream(said, true, StandardCharsets.UTF_8))
           .photos(uploads.begin(0).join());
     } finally {

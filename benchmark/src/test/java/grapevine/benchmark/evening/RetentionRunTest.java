@@ -13,8 +13,8 @@ class RetentionRunTest {
 
   @Test
   void an_order_counts_as_erased_only_if_it_has_lost_its_customer_and_kept_its_total() {
-    JsonNode before = order(WholeOrder.DOOR, 500);
-    DeliverTo withPhone = new DeliverTo("Erased", "Erased", null, WholeOrder.DOOR.phone());
+    JsonNode before = order(OrderLifecycle.DOOR, 500);
+    DeliverTo withPhone = new DeliverTo("Erased", "Erased", null, OrderLifecycle.DOOR.phone());
 
     assertThat(RetentionRun.isErased(before, order(ERASED, 500))).isTrue();
     assertThat(RetentionRun.isErased(before, order(withPhone, 500))).isFalse();

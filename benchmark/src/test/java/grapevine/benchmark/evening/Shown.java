@@ -1,22 +1,22 @@
 package grapevine.benchmark.evening;
 
-import grapevine.benchmark.evening.Screen.Watch;
+import grapevine.benchmark.evening.LiveOrderList.Watch;
 import grapevine.common.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** A screen, and the events that a front end would send to it. */
-final class Shown implements Screen.Listener {
+final class Shown implements LiveOrderList.Listener {
   final List<String> news = new ArrayList<>();
   final List<String> wrong = new ArrayList<>();
-  final Screen screen;
+  final LiveOrderList screen;
 
   /**
    * @param watch null for a stream of whole pages
    */
   Shown(String watch, int limit) {
-    screen = new Screen(new Watch(watch, "/list", limit), this);
+    screen = new LiveOrderList(new Watch(watch, "/list", limit), this);
   }
 
   static String order(String id, String status) {

@@ -69,7 +69,7 @@ class ConnectionPoolTest {
     List<String> ends = new ArrayList<>();
     try (ServerSocket first = listen();
         ServerSocket second = listen();
-        Loop loop = new Loop()) {
+        SelectorLoop loop = new SelectorLoop()) {
       Thread answering =
           new Thread(
               () -> {
@@ -133,7 +133,7 @@ class ConnectionPoolTest {
   private static List<String> ends(int port, long... lateNanos) throws IOException {
     FrontEndAddress address = address(port);
     List<String> ends = new ArrayList<>();
-    try (Loop loop = new Loop()) {
+    try (SelectorLoop loop = new SelectorLoop()) {
       ConnectionPool pool = new ConnectionPool(loop, 1, TIMEOUT_NANOS);
       for (long late : lateNanos) {
         assertThat(pool.send(address, ping(late, ends))).isTrue();

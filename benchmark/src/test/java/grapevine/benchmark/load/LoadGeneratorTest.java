@@ -33,7 +33,7 @@ class LoadGeneratorTest {
     frontEnd.stall(100, 300); // lasts half a second at 400 requests per second
     // A connection for each request, so that a late generator still sends the one that ends the
     // stall.
-    StepResult step = open(400, settings(Mix.PLACE, 400));
+    StepResult step = open(400, settings(RequestMix.PLACE, 400));
     RequestCounts total = step.total();
     assertThat(total.offered()).isEqualTo(400);
     assertThat(total.succeeded()).isEqualTo(400);
@@ -45,7 +45,7 @@ class LoadGeneratorTest {
   @Test
   void requests_that_the_client_cannot_send_are_counted() throws Exception {
     frontEnd.stall(0, 20); // never ends, because only ten requests can arrive
-    StepResult step = open(100, settings(Mix.PLACE, 10, 1));
+    StepResult step = open(100, settings(RequestMix.PLACE, 10, 1));
     RequestCounts total = step.total();
     assertThat(total.offered()).isEqualTo(100);
     assertThat(total.timedOut()).isEqualTo(10);
@@ -57,7 +57,7 @@ class LoadGeneratorTest {
   void refusals_are_counted_by_code_with_a_latency_of_their_own() throws Exception {
     frontEnd.refuse(number -> number % 4 == 0);
     // A connection for each request, so that all are sent even after a stall.
-    RequestCounts total = open(200, settings(Mix.PLACE, 200)).total();
+    RequestCounts total = open(200, settings(RequestMix.PLACE, 200)).total();
     assertThat(total.refused()).isEqualTo(50);
     assertThat(total.succeeded()).isEqualTo(150);
     assertThat(total.latency().count()).isEqualTo(150);
@@ -69,7 +69,7 @@ class LoadGeneratorTest {
 
   @Test
   void a_closed_loop_never_has_more_outstanding_than_connections() throws Exception {
-    try (LoadGenerator generator = generator(settings(Mix.PLACE, 8))) {
+    try (LoadGenerator generator = generator(settings(RequestMix.PLACE, 8))) {
       StepResult step = generator.closed(2);
       assertThat(step.connections()).isEqualTo(2);
       assertThat(step.total().succeeded()).isGreaterThan(2);
@@ -80,7 +80,7 @@ class LoadGeneratorTest {
   @Test
   void each_customer_reads_its_own_newest_order_with_its_newest_token() throws Exception {
     // A connection for each request, so that all are sent even after a stall.
-    try (LoadGenerator generator = generator(settings(Mix.MIXED, 300))) {
+    try (LoadGenerator generator = generator(settings(RequestMix.MIXED, 300))) {
       assertThat(generator.prepare()).isZero();
       generator.open(300);
     }
@@ -102,11 +102,11 @@ class LoadGeneratorTest {
     assertThat(reads).isGreaterThan(100);
   }
 
-  private LoadSettings settings(Mix mix, int connections) {
+  private LoadSettings settings(RequestMix mix, int connections) {
     return settings(mix, connections, PATIENT_SECONDS);
   }
 
-  private LoadSettings settings(Mix mix, int connections, int timeoutSeconds) {
+  private LoadSettings settings(RequestMix mix, int connections, int timeoutSeconds) {
     return new LoadSettings(
         List.of(FrontEndAddress.parse(frontEnd.url())),
         mix,

@@ -10,8 +10,8 @@ import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.standin.Call;
-import grapevine.standin.Mishaps.Mishap;
+import grapevine.standin.StripeOperation;
+import grapevine.standin.StripeFaults.Fault;
 import grapevine.standin.Payment;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class OthersBugsTest {
     @Test
     void paying_from_two_tabs_again_and_again_leaves_one_hold() throws Exception {
       String body = OnlinePayments.order(PaymentMethod.ONLINE);
-      shop.stripe().mishaps().next(Call.OPEN, Mishap.LOSE_ANSWER);
+      shop.stripe().faults().next(StripeOperation.OPEN, Fault.LOSE_ANSWER);
       String id = done(shop.customer().post("/v1/orders", body, "basket")).path("id").asText();
       shop.run();
       shop.pass(Duration.ofSeconds(2));
@@ -120,7 +120,7 @@ class OthersBugsTest {
       shop.cook(id);
       shop.deliverAll();
       assertThat(shop.payment(id).capturedPence()).isEqualTo(PENCE);
-      assertThat(shop.stripe().mishaps().count(Call.CAPTURE)).isOne();
+      assertThat(shop.stripe().faults().count(StripeOperation.CAPTURE)).isOne();
     }
 
     /** saleor/saleor#10925 */
@@ -147,7 +147,7 @@ class OthersBugsTest {
     @Test
     void a_refund_whose_answer_is_lost_and_that_is_retried_exists_once() {
       String id = shop.taken();
-      shop.stripe().mishaps().next(Call.REFUND, Mishap.LOSE_ANSWER);
+      shop.stripe().faults().next(StripeOperation.REFUND, Fault.LOSE_ANSWER);
 
       done(refund(id));
       shop.run();

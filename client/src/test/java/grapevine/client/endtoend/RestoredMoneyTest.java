@@ -9,10 +9,10 @@ import grapevine.api.internal.Answer;
 import grapevine.common.Json;
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
-import grapevine.standin.Call;
-import grapevine.standin.Events;
+import grapevine.standin.StripeOperation;
+import grapevine.standin.WebhookEventSender;
 import grapevine.standin.Payment;
-import grapevine.standin.StandIn;
+import grapevine.standin.StripeStandIn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,7 +35,7 @@ class RestoredMoneyTest {
   private static final String ACCOUNT = "acct_demo";
 
   @TempDir Path folder;
-  @AutoClose private StandIn stripe;
+  @AutoClose private StripeStandIn stripe;
 
   private final PrintStream realLog = System.err;
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
@@ -47,7 +47,7 @@ class RestoredMoneyTest {
 
   @BeforeEach
   void open() throws IOException {
-    stripe = new StandIn();
+    stripe = new StripeStandIn();
     System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
   }
 
@@ -65,7 +65,7 @@ class RestoredMoneyTest {
     String refundedAgain;
     String lost;
     // An event could keep an action taken in the backup, which would then wait for its lease.
-    stripe.events().setMode(Events.Mode.LOSE);
+    stripe.events().setMode(WebhookEventSender.Mode.LOSE);
     try (RunningCluster cluster = start("old")) {
       openShop(cluster.frontEnd(1));
       held = held();
@@ -73,7 +73,7 @@ class RestoredMoneyTest {
       refundedAgain = cooked(held());
       cluster.awaitConvergence();
       cluster.backUp("rm1", backup);
-      stripe.events().setMode(Events.Mode.SEND);
+      stripe.events().setMode(WebhookEventSender.Mode.SEND);
       cooked(held);
       refund(refunded, "DONE");
       refund(refundedAgain, "DONE");
@@ -178,8 +178,8 @@ class RestoredMoneyTest {
   }
 
   private List<Long> writes() {
-    return Stream.of(Call.OPEN, Call.CAPTURE, Call.CANCEL, Call.REFUND)
-        .map(stripe.mishaps()::count)
+    return Stream.of(StripeOperation.OPEN, StripeOperation.CAPTURE, StripeOperation.CANCEL, StripeOperation.REFUND)
+        .map(stripe.faults()::count)
         .toList();
   }
 

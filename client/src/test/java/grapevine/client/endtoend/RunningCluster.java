@@ -29,7 +29,7 @@ import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.provider.ProviderSettings;
-import grapevine.standin.StandIn;
+import grapevine.standin.StripeStandIn;
 import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeEvents;
 import grapevine.stripe.StripeProvider;
@@ -94,7 +94,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private volatile Duration frontEndsLead = Duration.ZERO;
   private Optional<PaymentProvider> payments = Optional.empty();
   private Function<String, MailSender> mail = member -> MailSender.NONE;
-  private StandIn stripe;
+  private StripeStandIn stripe;
   private boolean ownsStripe;
   private SocketFactory outside;
   private boolean isPlayground;
@@ -204,7 +204,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   /** The same with a stand-in that outlives this cluster, as Stripe outlives a restore. */
-  public RunningCluster withStripe(StandIn running) {
+  public RunningCluster withStripe(StripeStandIn running) {
     stripe = running;
     return this;
   }
@@ -215,7 +215,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     return this;
   }
 
-  public StandIn stripe() {
+  public StripeStandIn stripe() {
     return stripe;
   }
 
@@ -232,7 +232,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
 
   private void start() throws Exception {
     if (ownsStripe) {
-      stripe = new StandIn(() -> System.currentTimeMillis() + frontEndsLead.toMillis());
+      stripe = new StripeStandIn(() -> System.currentTimeMillis() + frontEndsLead.toMillis());
     }
     if (stripe != null) {
       withPayments(

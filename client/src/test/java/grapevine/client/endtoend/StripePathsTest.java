@@ -9,8 +9,8 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.standin.Call;
-import grapevine.standin.Mishaps;
+import grapevine.standin.StripeOperation;
+import grapevine.standin.StripeFaults;
 import grapevine.standin.Payment;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,8 +68,8 @@ class StripePathsTest {
     assertThat(shop.money(id)).isEqualTo("READY TAKEN, paid, collect 0");
     assertThat(shop.order(id).at("/payment/refunds").findValuesAsText("state"))
         .containsExactly("DONE", "FAILED");
-    assertThat(shop.stripe().mishaps().count(Call.CAPTURE)).isOne();
-    assertThat(shop.stripe().mishaps().count(Call.REFUND)).isZero();
+    assertThat(shop.stripe().faults().count(StripeOperation.CAPTURE)).isOne();
+    assertThat(shop.stripe().faults().count(StripeOperation.REFUND)).isZero();
   }
 
   @Test
@@ -90,13 +90,13 @@ class StripePathsTest {
   @Test
   void while_stripe_is_down_the_customer_pays_at_the_door_and_a_hold_is_released_later() {
     String id = shop.waiting();
-    shop.stripe().mishaps().setService(Mishaps.Service.DOWN);
+    shop.stripe().faults().setService(StripeFaults.Service.DOWN);
     shop.stripe().ledger().pay(id);
     shop.deliverAll();
 
     payAtDoor(id);
     shop.cook(id);
-    shop.stripe().mishaps().setService(Mishaps.Service.UP);
+    shop.stripe().faults().setService(StripeFaults.Service.UP);
     shop.pass(Duration.ofMinutes(5));
 
     assertThat(shop.payment(id).state()).isEqualTo(Payment.State.CANCELLED);
@@ -142,14 +142,14 @@ class StripePathsTest {
   @Test
   void an_account_that_has_left_the_platform_is_shown_and_paid_when_it_is_back() {
     String id = shop.held();
-    shop.stripe().mishaps().disconnect("acct_demo");
+    shop.stripe().faults().disconnect("acct_demo");
     shop.cook(id);
     for (int tries = 0; tries < 3; tries++) {
       shop.pass(Duration.ofMinutes(1));
     }
     assertThat(shop.cases()).containsExactly("FAILING");
 
-    shop.stripe().mishaps().heal();
+    shop.stripe().faults().heal();
     shop.pass(Duration.ofMinutes(1));
 
     assertThat(shop.payment(id).capturedPence()).isEqualTo(PENCE);

@@ -18,7 +18,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.Reconciler;
 import grapevine.standin.Payment;
-import grapevine.standin.StandIn;
+import grapevine.standin.StripeStandIn;
 import grapevine.stripe.StripeCredentials;
 import grapevine.stripe.StripeProvider;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class StripeShop implements AutoCloseable {
   private static final String KEY = "sk_test_shop";
 
   private final RunningFrontEnd frontEnd;
-  private final StandIn stripe;
+  private final StripeStandIn stripe;
   private final MockWebServer relay = new MockWebServer();
   private final Queue<Event> arrived = new ConcurrentLinkedQueue<>();
   private final FakeOutbox outbox;
@@ -57,7 +57,7 @@ final class StripeShop implements AutoCloseable {
    */
   StripeShop(RunningFrontEnd frontEnd) throws IOException {
     this.frontEnd = frontEnd;
-    stripe = new StandIn(0, KEY, OnlinePayments.SECRET, null, frontEnd::nowMillis);
+    stripe = new StripeStandIn(0, KEY, OnlinePayments.SECRET, null, frontEnd::nowMillis);
     relay.setDispatcher(
         new Dispatcher() {
           @Override
@@ -85,7 +85,7 @@ final class StripeShop implements AutoCloseable {
     frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
   }
 
-  StandIn stripe() {
+  StripeStandIn stripe() {
     return stripe;
   }
 

@@ -13,9 +13,9 @@ import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
-import grapevine.simulator.check.ScannedOrder.Claim;
-import grapevine.simulator.check.ScannedOrder.Entry;
-import grapevine.simulator.check.ScannedOrder.Row;
+import grapevine.simulator.check.ReferenceOrder.Claim;
+import grapevine.simulator.check.ReferenceOrder.Entry;
+import grapevine.simulator.check.ReferenceOrder.Row;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,17 +37,17 @@ final class ExecutedOrders {
   private final Map<CallId, Row> rows = new LinkedHashMap<>();
   // By order id.
   private final Map<String, Claim> claims = new LinkedHashMap<>();
-  private final Map<String, ScannedOrder.Book> books = new LinkedHashMap<>();
+  private final Map<String, ReferenceOrder.Book> books = new LinkedHashMap<>();
   private final Set<CallId> decided = new LinkedHashSet<>();
 
-  private final Map<String, ScannedOrder> orders = new LinkedHashMap<>();
+  private final Map<String, ReferenceOrder> orders = new LinkedHashMap<>();
   private final Map<Long, List<Entry>> lists = new LinkedHashMap<>();
-  private final BiConsumer<ScannedOrder, ScannedOrder> changes;
+  private final BiConsumer<ReferenceOrder, ReferenceOrder> changes;
 
   /**
    * @param changes gets each order that changes, as it was and as it is
    */
-  ExecutedOrders(BiConsumer<ScannedOrder, ScannedOrder> changes) {
+  ExecutedOrders(BiConsumer<ReferenceOrder, ReferenceOrder> changes) {
     this.changes = changes;
   }
 
@@ -67,11 +67,11 @@ final class ExecutedOrders {
   }
 
   /** The orders that were placed to be paid online. */
-  List<ScannedOrder> online() {
+  List<ReferenceOrder> online() {
     return orders.values().stream().filter(order -> order.facts().paysOnline()).toList();
   }
 
-  void book(String orderId, ScannedOrder.Book book) {
+  void book(String orderId, ReferenceOrder.Book book) {
     books.put(orderId, book);
     scan(orderId);
   }
@@ -132,12 +132,12 @@ final class ExecutedOrders {
       }
     }
     if (placed != null) {
-      relist(new ScannedOrder(placed, events, claims.get(orderId), books.get(orderId)));
+      relist(new ReferenceOrder(placed, events, claims.get(orderId), books.get(orderId)));
     }
   }
 
-  private void relist(ScannedOrder order) {
-    ScannedOrder before = orders.put(order.facts().orderId(), order);
+  private void relist(ReferenceOrder order) {
+    ReferenceOrder before = orders.put(order.facts().orderId(), order);
     if (before != null) {
       changes.accept(before, order);
       for (Entry entry : before.entries()) {

@@ -10,7 +10,7 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.simulator.disk.OpenLists;
+import grapevine.simulator.disk.OpenOrderListReader;
 
 /** Observes the events of all replica managers as they happen. Each checker implements this interface, keeps its own records, trusts no other part of the program, and throws {@link InvariantViolated}. */
 public interface Probe {
@@ -20,7 +20,7 @@ public interface Probe {
   default void opened(MemberId replica, DurableState recovered) {}
 
   /** The process that opened the disk shows these lists of open work, until it dies. */
-  default void shows(MemberId replica, OpenLists lists) {}
+  default void shows(MemberId replica, OpenOrderListReader lists) {}
 
   /** The process that opened the disk has a release that knows this feature level. */
   default void reads(MemberId replica, int level) {}

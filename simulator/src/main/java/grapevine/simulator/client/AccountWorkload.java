@@ -15,10 +15,10 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.function.LongFunction;
 
 /** Runs one account after another through its life cycle: the account is created, gets a restaurant, is logged out and is deleted. Every decided step must be visible from then on. A deleted account keeps its name, but gets no more restaurants. If the outcome of a step is unknown, the workload abandons the account. */
 final class AccountWorkload extends Workload {
-  private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
+  private static final long PAUSE_MICROS = 400 * VirtualTimeScheduler.MILLI;
 
   private final SequentialClient self = client("registrar");
   private final List<Life> lives = new ArrayList<>();
@@ -60,8 +60,8 @@ final class AccountWorkload extends Workload {
     }
   }
 
-  AccountWorkload(World world, Dice dice, boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
+  AccountWorkload(World world, SeededRandom random, boolean isOneDiskEnough) {
+    super(world, random, isOneDiskEnough);
   }
 
   @Override
@@ -118,7 +118,7 @@ final class AccountWorkload extends Workload {
   }
 
   private void delete(Life life) {
-    if (self.dice().chance(0.3)) {
+    if (self.random().chance(0.3)) {
       begin();
       return;
     }
@@ -228,8 +228,8 @@ final class AccountWorkload extends Workload {
   }
 
   @Override
-  Map<Mark, Integer> marks() {
+  Map<CoverageMark, Integer> marks() {
     return Map.of(
-        Mark.ACCOUNT_DELETED, (int) lives.stream().filter(life -> life.isDeleted).count());
+        CoverageMark.ACCOUNT_DELETED, (int) lives.stream().filter(life -> life.isDeleted).count());
   }
 }

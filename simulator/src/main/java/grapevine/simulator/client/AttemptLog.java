@@ -7,8 +7,8 @@ import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.history.SeenOrder;
-import grapevine.simulator.history.StatusRank;
+import grapevine.simulator.history.ObservedOrder;
+import grapevine.simulator.history.StatusPrecedence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -22,10 +22,10 @@ final class AttemptLog {
   private final TreeMap<String, Try> tries = new TreeMap<>();
   private long lastMillis;
 
-  private record Try(Write write, long millis) {}
+  private record Try(ClientWrite write, long millis) {}
 
   /** Returns the call for a new try, with a unique time. */
-  LongFunction<FrontEndInput> newTry(Write write, Token token, long nowMicros) {
+  LongFunction<FrontEndInput> newTry(ClientWrite write, Token token, long nowMicros) {
     lastMillis = Math.max(lastMillis + 1, FIRST_MILLIS + nowMicros);
     tries.put(Rfc3339.ofMillis(lastMillis), new Try(write, lastMillis));
     Payload facts = write.facts(lastMillis);
@@ -38,7 +38,7 @@ final class AttemptLog {
     return 1000 + millis % 977;
   }
 
-  SeenOrder seen(Order order) {
+  ObservedOrder seen(Order order) {
     List<String> ids = new ArrayList<>();
     OrderStatus status = OrderStatus.PLACED;
     for (Order.Event event : order.events()) {
@@ -48,7 +48,7 @@ final class AttemptLog {
       } else if (!found.write.byTelephone() || !event.status().equals("PLACED")) {
         // A telephone order is one write with two events.
         ids.add(found.write.id());
-        status = StatusRank.higher(status, found.write.target());
+        status = StatusPrecedence.higher(status, found.write.target());
       }
     }
     Try placed = tries.get(order.placedAt());
@@ -59,6 +59,6 @@ final class AttemptLog {
       throw new InvariantViolated(
           "wrong-status", order.id() + " is " + order.status() + " after " + ids);
     }
-    return new SeenOrder(order.id(), status, order.note(), ids);
+    return new ObservedOrder(order.id(), status, order.note(), ids);
   }
 }

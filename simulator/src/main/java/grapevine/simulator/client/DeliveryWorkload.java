@@ -17,16 +17,16 @@ import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Position;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/** Takes deliveries from the kitchen to the customer, so that orders enter, change in and leave every list of open orders. A competing client sometimes acts at the same moment, even with the same idempotency key. {@link grapevine.simulator.check.SameAsScan} checks the lists. */
+/** Takes deliveries from the kitchen to the customer, so that orders enter, change in and leave every list of open orders. A competing client sometimes acts at the same moment, even with the same idempotency key. {@link grapevine.simulator.check.OrderIndexChecker} checks the lists. */
 final class DeliveryWorkload extends Workload {
-  private static final long PAUSE_MICROS = 40 * Timeline.MILLI;
+  private static final long PAUSE_MICROS = 40 * VirtualTimeScheduler.MILLI;
   private static final int AT_ONCE = 2;
   private static final List<String> RESTAURANTS = List.of("north", "south");
   private static final List<String> COURIERS = List.of("bike", "van");
@@ -56,10 +56,10 @@ final class DeliveryWorkload extends Workload {
     }
   }
 
-  DeliveryWorkload(String name, World world, Dice dice, boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
-    dispatcher = new SequentialClient(name, this, dice.fork("dispatcher"));
-    rival = new SequentialClient("rival of " + name, this, dice.fork("rival"));
+  DeliveryWorkload(String name, World world, SeededRandom random, boolean isOneDiskEnough) {
+    super(world, random, isOneDiskEnough);
+    dispatcher = new SequentialClient(name, this, random.fork("dispatcher"));
+    rival = new SequentialClient("rival of " + name, this, random.fork("rival"));
   }
 
   @Override
@@ -76,15 +76,15 @@ final class DeliveryWorkload extends Workload {
       askLevel(this::place);
       return;
     }
-    Delivery delivery = dice.pick(open);
+    Delivery delivery = random.pick(open);
     boolean isForCouriers = delivery.status != OrderStatus.PLACED;
-    if (isForCouriers && dice.chance(0.45)) {
+    if (isForCouriers && random.chance(0.45)) {
       claimOrRelease(dispatcher, delivery);
     } else {
       move(delivery);
     }
     // Some are forgotten, and stay in their lists.
-    if (delivery.status.isFinal() || dice.chance(0.1)) {
+    if (delivery.status.isFinal() || random.chance(0.1)) {
       open.remove(delivery);
     }
   }
@@ -112,19 +112,19 @@ final class DeliveryWorkload extends Workload {
   }
 
   private void place() {
-    boolean isForLater = isRaised && dice.chance(0.5);
+    boolean isForLater = isRaised && random.chance(0.5);
     Delivery delivery =
         new Delivery(
             newKey(),
-            isForLater ? dispatcher.nowMillis() + dice.between(1, 4) * QuarterHour.MILLIS : null);
+            isForLater ? dispatcher.nowMillis() + random.between(1, 4) * QuarterHour.MILLIS : null);
     open.add(delivery);
     update(dispatcher, delivery.key, order(delivery));
     // The last two may be executed before their order, as after a restore.
-    if (dice.chance(0.3)) {
+    if (random.chance(0.3)) {
       update(rival, delivery.key, order(delivery));
-    } else if (dice.chance(0.1)) {
+    } else if (random.chance(0.1)) {
       update(rival, newKey(), command(delivery, anyMove(delivery)));
-    } else if (dice.chance(0.1)) {
+    } else if (random.chance(0.1)) {
       claimOrRelease(rival, delivery);
     }
   }
@@ -132,21 +132,21 @@ final class DeliveryWorkload extends Workload {
   private void move(Delivery delivery) {
     Hash128 key = newKey();
     OrderTransition move =
-        Write.legalMoves(delivery.status, FulfilmentType.DELIVERY).stream()
+        ClientWrite.legalMoves(delivery.status, FulfilmentType.DELIVERY).stream()
             .filter(each -> each.to() == OrderStatus.COMPLETED || !each.to().isFinal())
             .findFirst()
             .orElseThrow();
     update(dispatcher, key, command(delivery, move));
-    if (dice.chance(0.6)) {
-      Delivery other = dice.chance(0.7) ? delivery : dice.pick(open);
-      update(rival, dice.chance(0.7) ? key : newKey(), command(other, anyMove(other)));
+    if (random.chance(0.6)) {
+      Delivery other = random.chance(0.7) ? delivery : random.pick(open);
+      update(rival, random.chance(0.7) ? key : newKey(), command(other, anyMove(other)));
     }
     delivery.status = move.to();
   }
 
   private void claimOrRelease(SequentialClient by, Delivery delivery) {
     String before = delivery.courier;
-    delivery.courier = before == null ? dice.pick(COURIERS) : null;
+    delivery.courier = before == null ? random.pick(COURIERS) : null;
     Operation operation =
         before == null
             ? new ClaimDelivery(delivery.orderId, delivery.courier)
@@ -169,7 +169,7 @@ final class DeliveryWorkload extends Workload {
   }
 
   private OrderTransition anyMove(Delivery delivery) {
-    return dice.pick(Write.legalMoves(delivery.status, FulfilmentType.DELIVERY));
+    return random.pick(ClientWrite.legalMoves(delivery.status, FulfilmentType.DELIVERY));
   }
 
   private LongFunction<Operation> command(Delivery delivery, OrderTransition move) {
@@ -190,8 +190,8 @@ final class DeliveryWorkload extends Workload {
 
   /** Each call may choose another restaurant and another cell. */
   private LongFunction<Operation> order(Delivery delivery) {
-    String restaurant = dice.pick(RESTAURANTS);
-    Position pickUp = isRaised && dice.chance(0.9) ? dice.pick(PICK_UPS) : null;
+    String restaurant = random.pick(RESTAURANTS);
+    Position pickUp = isRaised && random.chance(0.9) ? random.pick(PICK_UPS) : null;
     Long due = delivery.dueAtMillis;
     OrderTiming timing = due == null ? null : new OrderTiming(20, 10, due + 3 * QuarterHour.MILLIS, due);
     Basket soup =

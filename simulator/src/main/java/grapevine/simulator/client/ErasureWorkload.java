@@ -21,12 +21,12 @@ import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.check.NothingLeft;
-import grapevine.simulator.check.PersonalUpdate;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.ErasedDataChecker;
+import grapevine.simulator.check.PersonalDataUpdate;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
@@ -38,20 +38,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Generates load for invariants 36 and 37. Customers place orders and write messages, a cook replies and finishes their orders, and an operator erases all customers but the first, some of them several times. Sometimes all old orders are erased. {@link NothingLeft} checks the data that remains. */
+/** Generates load for invariants 36 and 37. Customers place orders and write messages, a cook replies and finishes their orders, and an operator erases all customers but the first, some of them several times. Sometimes all old orders are erased. {@link ErasedDataChecker} checks the data that remains. */
 public final class ErasureWorkload extends Workload {
   static final String RESTAURANT = PaymentWorkload.RESTAURANT;
   static final List<Long> PRICES_PENCE = List.of(400L, 410L);
 
   private static final int CUSTOMERS = 3;
-  private static final long COOK_MICROS = 200 * Timeline.MILLI;
-  private static final long ERASURE_MICROS = 1800 * Timeline.MILLI;
+  private static final long COOK_MICROS = 200 * VirtualTimeScheduler.MILLI;
+  private static final long ERASURE_MICROS = 1800 * VirtualTimeScheduler.MILLI;
 
   private final WallClock clock;
-  private final NothingLeft checker;
-  private final Consumer<Mark> reached;
+  private final ErasedDataChecker checker;
+  private final Consumer<CoverageMark> reached;
   private final SequentialClient cook = client("cook");
-  private final List<PrivateCustomer> customers = new ArrayList<>();
+  private final List<ErasableCustomer> customers = new ArrayList<>();
   // By order id.
   private final Map<String, Placed> orders = new LinkedHashMap<>();
   // The ids of the orders for which a command is on its way.
@@ -59,11 +59,11 @@ public final class ErasureWorkload extends Workload {
   private int lastNumber;
 
   private record Placed(
-      PersonalUpdate.Order order, String customerId, OrderTransition move, PersonalUpdate finish) {}
+      PersonalDataUpdate.Order order, String customerId, OrderTransition move, PersonalDataUpdate finish) {}
 
   public ErasureWorkload(
-      World world, WallClock clock, NothingLeft checker, Consumer<Mark> reached, Dice dice) {
-    super(world, dice, false);
+      World world, WallClock clock, ErasedDataChecker checker, Consumer<CoverageMark> reached, SeededRandom random) {
+    super(world, random, false);
     this.clock = clock;
     this.checker = checker;
     this.reached = reached;
@@ -72,9 +72,9 @@ public final class ErasureWorkload extends Workload {
   @Override
   public void begin() {
     for (int i = 0; i < CUSTOMERS; i++) {
-      customers.add(new PrivateCustomer("guest-" + i, this));
+      customers.add(new ErasableCustomer("guest-" + i, this));
     }
-    customers.forEach(PrivateCustomer::think);
+    customers.forEach(ErasableCustomer::think);
     lookInKitchen();
     cook.after(ERASURE_MICROS / 2, this::erase);
   }
@@ -91,7 +91,7 @@ public final class ErasureWorkload extends Workload {
   /** Every order has its price and its dish, whether it is erased or not. */
   @Override
   public void inspect() {
-    for (Order order : ordersIn(finalAnswer(CollectingCook.inbox(false, Query.MAX_LIMIT)))) {
+    for (Order order : ordersIn(finalAnswer(SimulatedKitchenTablet.inbox(false, Query.MAX_LIMIT)))) {
       if (!PRICES_PENCE.contains(order.totalPence())
           || !order.lines().get(0).name().equals("Pie")
           || !order.status().equals(orders.get(order.id()).move.to().publicName())) {
@@ -102,10 +102,10 @@ public final class ErasureWorkload extends Workload {
 
   @Override
   void conflicts(String client) {
-    reached.accept(Mark.ERASED_KEY_REFUSED);
+    reached.accept(CoverageMark.ERASED_KEY_REFUSED);
   }
 
-  List<PrivateCustomer> customers() {
+  List<ErasableCustomer> customers() {
     return customers;
   }
 
@@ -130,20 +130,20 @@ public final class ErasureWorkload extends Workload {
   }
 
   /** Gives an update its marked word. */
-  PersonalUpdate expect(
-      Hash128 hash, CallId row, List<String> persons, PersonalUpdate.Order order) {
-    PersonalUpdate update =
-        new PersonalUpdate(hash, PersonalUpdate.MARK + ++lastNumber, row, persons, order);
+  PersonalDataUpdate expect(
+      Hash128 hash, CallId row, List<String> persons, PersonalDataUpdate.Order order) {
+    PersonalDataUpdate update =
+        new PersonalDataUpdate(hash, PersonalDataUpdate.MARK + ++lastNumber, row, persons, order);
     checker.expect(update);
     return update;
   }
 
-  PersonalUpdate.Order newOrder(Hash128 hash, String customerId, List<String> persons) {
+  PersonalDataUpdate.Order newOrder(Hash128 hash, String customerId, List<String> persons) {
     Hash128 finish = newHash();
-    PersonalUpdate.Order order =
-        new PersonalUpdate.Order(
+    PersonalDataUpdate.Order order =
+        new PersonalDataUpdate.Order(
             DerivedIds.orderId(hash), persons, nowMillis(), finish.toCallId());
-    OrderTransition move = dice.pick(List.of(OrderTransition.RESTAURANT_REJECTS, OrderTransition.CUSTOMER_COLLECTS));
+    OrderTransition move = random.pick(List.of(OrderTransition.RESTAURANT_REJECTS, OrderTransition.CUSTOMER_COLLECTS));
     orders.put(
         order.id(),
         new Placed(order, customerId, move, expect(finish, finish.toCallId(), List.of(), order)));
@@ -151,7 +151,7 @@ public final class ErasureWorkload extends Workload {
   }
 
   void writeAbout(
-      PersonalUpdate.Order order, Author author, List<String> persons, SequentialClient client) {
+      PersonalDataUpdate.Order order, Author author, List<String> persons, SequentialClient client) {
     Hash128 hash = newHash();
     String word = expect(hash, hash.toCallId(), persons, order).word();
     String thread = ThreadNames.ofOrder(order.id());
@@ -169,13 +169,13 @@ public final class ErasureWorkload extends Workload {
       return;
     }
     ErasureScope scope =
-        dice.chance(0.1)
+        random.chance(0.1)
             ? ErasureScope.before(nowMillis())
-            : customers.get(dice.between(1, CUSTOMERS - 1)).someScope();
+            : customers.get(random.between(1, CUSTOMERS - 1)).someScope();
     Hash128 hash = newHash();
     RequestErasure ask = new RequestErasure(hash.hex(), scope, nowMillis());
     if (hasOpenOrder(scope)) {
-      reached.accept(Mark.ASKED_WITH_AN_OPEN_ORDER);
+      reached.accept(CoverageMark.ASKED_WITH_AN_OPEN_ORDER);
     }
     stranger().force(new Request(hash, at -> ask), result -> {});
     cook.after(ERASURE_MICROS, this::erase);
@@ -196,17 +196,17 @@ public final class ErasureWorkload extends Workload {
     }
     SequentialClient tablet = stranger();
     tablet.check(
-        CollectingCook.inbox(true, Query.MAX_LIMIT),
+        SimulatedKitchenTablet.inbox(true, Query.MAX_LIMIT),
         found -> ordersIn(found).forEach(order -> cook(orders.get(order.id()), tablet)),
         () -> {});
   }
 
   private void cook(Placed placed, SequentialClient tablet) {
     String id = placed.order.id();
-    if (!isOver && dice.chance(0.1)) {
+    if (!isOver && random.chance(0.1)) {
       writeAbout(placed.order, cook.author(), List.of(), beside(tablet));
     }
-    if ((isOver || dice.chance(0.6)) && busy.add(id)) {
+    if ((isOver || random.chance(0.6)) && busy.add(id)) {
       OrderTransition move = placed.move;
       String reason = placed.finish.word();
       beside(tablet)

@@ -9,10 +9,10 @@ import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +20,8 @@ import java.util.Map;
 
 /** Simulates a customer whose orders are accepted late or never, and a cook who accepts some of them. Several replica managers expire each order at about the same time, but the result must be a single update. An expired order must appear expired to every client, even if the cook's acceptance succeeded. */
 final class ExpiryWorkload extends Workload {
-  private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
-  private static final long EXPIRY_MICROS = 250 * Timeline.MILLI;
+  private static final long PAUSE_MICROS = 500 * VirtualTimeScheduler.MILLI;
+  private static final long EXPIRY_MICROS = 250 * VirtualTimeScheduler.MILLI;
   private static final int LOOKS = 3;
 
   private final SequentialClient customer = client("eater");
@@ -29,14 +29,14 @@ final class ExpiryWorkload extends Workload {
   private final List<Meal> meals = new ArrayList<>();
 
   private static final class Meal {
-    private final Write placing;
+    private final ClientWrite placing;
     private final Hash128 hash;
     private boolean isPlaced;
     private boolean isAccepted;
     private boolean isShownExpired;
 
     Meal(String customer, String key) {
-      this.placing = Write.placing(customer, key, "one soup", false);
+      this.placing = ClientWrite.placing(customer, key, "one soup", false);
       this.hash = DerivedIds.callId(customer, key);
     }
 
@@ -45,8 +45,8 @@ final class ExpiryWorkload extends Workload {
     }
   }
 
-  ExpiryWorkload(World world, Dice dice, boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
+  ExpiryWorkload(World world, SeededRandom random, boolean isOneDiskEnough) {
+    super(world, random, isOneDiskEnough);
   }
 
   @Override
@@ -68,7 +68,7 @@ final class ExpiryWorkload extends Workload {
           for (int look = 0; look < LOOKS; look++) {
             customer.after(EXPIRY_MICROS, () -> letExpire(meal));
           }
-          if (isDone && customer.dice().chance(0.5)) {
+          if (isDone && customer.random().chance(0.5)) {
             customer.shareToken(cook);
             accept(meal);
           } else {
@@ -79,12 +79,12 @@ final class ExpiryWorkload extends Workload {
 
   /** Asks one replica manager. Another may have let the order expire already, or do so now. */
   private void letExpire(Meal meal) {
-    world.replica(customer.dice().pick(world.replicaNames())).expire(meal.placing.callId());
+    world.replica(customer.random().pick(world.replicaNames())).expire(meal.placing.callId());
   }
 
   private void accept(Meal meal) {
-    Write move =
-        Write.moving(
+    ClientWrite move =
+        ClientWrite.moving(
             cook.name,
             "accept " + meal.placing.id(),
             meal.placing.order(),
@@ -148,9 +148,9 @@ final class ExpiryWorkload extends Workload {
   }
 
   @Override
-  Map<Mark, Integer> marks() {
+  Map<CoverageMark, Integer> marks() {
     List<Meal> expired = meals.stream().filter(meal -> meal.isShownExpired).toList();
     int accepted = (int) expired.stream().filter(meal -> meal.isAccepted).count();
-    return Map.of(Mark.ORDER_EXPIRED, expired.size(), Mark.EXPIRED_THOUGH_ACCEPTED, accepted);
+    return Map.of(CoverageMark.ORDER_EXPIRED, expired.size(), CoverageMark.EXPIRED_THOUGH_ACCEPTED, accepted);
   }
 }

@@ -1,9 +1,9 @@
 package grapevine.simulator.client;
 
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.check.NothingOversold;
-import grapevine.simulator.check.OfficeModel;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.OversellingChecker;
+import grapevine.simulator.check.AdminDecisionModel;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,36 +25,36 @@ public final class FeatureWorkloads {
    */
   public FeatureWorkloads(
       World world,
-      NothingOversold decisions,
-      OfficeModel office,
-      Dice dice,
+      OversellingChecker decisions,
+      AdminDecisionModel office,
+      SeededRandom random,
       boolean isOneDiskEnough,
       boolean isRestaurantRun) {
-    all.add(new MessageWorkload(world, dice.fork("talkers"), isOneDiskEnough));
-    all.add(new AccountWorkload(world, dice, isOneDiskEnough));
-    all.add(new ExpiryWorkload(world, dice, isOneDiskEnough));
-    all.add(new KitchenEditWorkload(world, dice.fork("owners"), isOneDiskEnough));
-    all.add(new QuarterWorkload(world, dice.fork("diners"), isOneDiskEnough));
+    all.add(new MessageWorkload(world, random.fork("talkers"), isOneDiskEnough));
+    all.add(new AccountWorkload(world, random, isOneDiskEnough));
+    all.add(new ExpiryWorkload(world, random, isOneDiskEnough));
+    all.add(new KitchenEditWorkload(world, random.fork("owners"), isOneDiskEnough));
+    all.add(new TimeSlotWorkload(world, random.fork("diners"), isOneDiskEnough));
     for (int i = 1; i <= DELIVERY_CREWS; i++) {
-      all.add(new DeliveryWorkload("crew " + i, world, dice.fork("crew " + i), isOneDiskEnough));
+      all.add(new DeliveryWorkload("crew " + i, world, random.fork("crew " + i), isOneDiskEnough));
     }
 
     for (Workload workload : all) {
       // Only some take part in a run: each costs time, and many together may hide a bug.
-      if (dice.chance(PRESENT)) {
+      if (random.chance(PRESENT)) {
         workloads.add(workload);
       }
     }
     // It needs the newest feature level, so it stays idle in most runs that upgrade.
     Workload reservations =
-        new ReservationWorkload(world, decisions, dice.fork("pantry"), isOneDiskEnough);
+        new ReservationWorkload(world, decisions, random.fork("pantry"), isOneDiskEnough);
     all.add(reservations);
     workloads.add(reservations);
     List<Workload> ofRestaurants =
         List.of(
-            new HandOverWorkload(world, dice.fork("drivers"), isOneDiskEnough),
-            new OfficeWorkload(world, office, dice.fork("office"), isOneDiskEnough),
-            new ShopWindowWorkload(world, dice.fork("shop window"), isOneDiskEnough));
+            new DriverAssignmentWorkload(world, random.fork("drivers"), isOneDiskEnough),
+            new AdminWorkload(world, office, random.fork("office"), isOneDiskEnough),
+            new StorefrontWorkload(world, random.fork("shop window"), isOneDiskEnough));
     all.addAll(ofRestaurants);
     if (isRestaurantRun) {
       workloads.addAll(ofRestaurants);
@@ -83,7 +83,7 @@ public final class FeatureWorkloads {
   }
 
   /** Passes on how often each mark was reached: never, in a workload that took no part. */
-  public void marks(BiConsumer<Mark, Integer> reached) {
+  public void marks(BiConsumer<CoverageMark, Integer> reached) {
     all.forEach(workload -> workload.marks().forEach(reached));
   }
 }

@@ -15,10 +15,10 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
 /** Simulates two owners who edit one restaurant concurrently. Every value that they set is a unique number, so the value shows who set it. An owner must never see a value that they have already replaced, or the default value after their own edit was acknowledged. */
 final class KitchenEditWorkload extends Workload {
   private static final String RESTAURANT = "dh1-3le-burger";
-  private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
+  private static final long PAUSE_MICROS = 500 * VirtualTimeScheduler.MILLI;
   private static final int DISHES_MAX = 8;
   private static final List<DeliveryTerms.Band> BANDS = List.of(new DeliveryTerms.Band(0, 99));
   private static final String TERMS = "terms";
@@ -71,8 +71,8 @@ final class KitchenEditWorkload extends Workload {
     Operation of(long number, long atMillis);
   }
 
-  KitchenEditWorkload(World world, Dice dice, boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
+  KitchenEditWorkload(World world, SeededRandom random, boolean isOneDiskEnough) {
+    super(world, random, isOneDiskEnough);
   }
 
   @Override
@@ -88,7 +88,7 @@ final class KitchenEditWorkload extends Workload {
     if (isOver) {
       return;
     }
-    switch (owner.self.dice().between(0, owner.isRaised ? 7 : 5)) {
+    switch (owner.self.random().between(0, owner.isRaised ? 7 : 5)) {
       case 0 -> set(owner, TERMS, (n, at) -> new RestaurantEdit.SetTerms(RESTAURANT, n, BANDS, at));
       case 1 -> set(owner, REST, (n, at) -> new RestaurantEdit.SetPause(RESTAURANT, n, at));
       case 2 -> add(owner);
@@ -167,7 +167,7 @@ final class KitchenEditWorkload extends Workload {
       read(owner);
       return;
     }
-    String id = owner.self.dice().pick(List.copyOf(owner.knownDishes));
+    String id = owner.self.random().pick(List.copyOf(owner.knownDishes));
     set(owner, id, (n, at) -> new RestaurantEdit.EditDish(RESTAURANT, id, dish(n), at));
   }
 
@@ -238,7 +238,7 @@ final class KitchenEditWorkload extends Workload {
   }
 
   @Override
-  Map<Mark, Integer> marks() {
-    return Map.of(Mark.KITCHEN_EDITED, edits);
+  Map<CoverageMark, Integer> marks() {
+    return Map.of(CoverageMark.KITCHEN_EDITED, edits);
   }
 }

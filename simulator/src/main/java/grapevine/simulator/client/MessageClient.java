@@ -16,7 +16,7 @@ import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.ThreadNames;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ import java.util.TreeSet;
 
 /** A simulated user who sends messages, replies to messages, and marks messages as read. A message that was acknowledged or seen once must stay visible. */
 final class MessageClient {
-  private static final long THINK_MICROS = 400 * Timeline.MILLI;
+  private static final long THINK_MICROS = 400 * VirtualTimeScheduler.MILLI;
 
   /** Few enough for one page in every list. */
   private static final int WRITTEN_MAX = 30;
@@ -63,7 +63,7 @@ final class MessageClient {
     if (self.workload.isOver) {
       return;
     }
-    int choice = self.dice().between(0, 99);
+    int choice = self.random().between(0, 99);
     if (choice < 45) {
       readInbox();
     } else if (choice < 60 && written < WRITTEN_MAX) {
@@ -78,7 +78,7 @@ final class MessageClient {
   }
 
   private String someOther() {
-    return self.dice().pick(all.stream().filter(other -> other != this).toList()).self.name;
+    return self.random().pick(all.stream().filter(other -> other != this).toList()).self.name;
   }
 
   private Query<?> inbox(boolean isUnreadOnly) {
@@ -123,7 +123,7 @@ final class MessageClient {
           List<Message> unread = requireUnread(page(answer.get()));
           if (unread.isEmpty()) {
             think();
-          } else if (self.dice().chance(0.5)) {
+          } else if (self.random().chance(0.5)) {
             markRead(unread);
           } else {
             answerOneOf(unread);
@@ -162,7 +162,7 @@ final class MessageClient {
   }
 
   private void answerOneOf(List<Message> unread) {
-    Message question = self.dice().pick(unread);
+    Message question = self.random().pick(unread);
     if (written < WRITTEN_MAX && answered.add(question.id())) {
       write(sent.of(question).from(), Optional.of(question.id()), this::think);
     } else {

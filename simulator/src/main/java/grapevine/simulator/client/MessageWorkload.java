@@ -1,7 +1,7 @@
 package grapevine.simulator.client;
 
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +13,9 @@ final class MessageWorkload extends Workload {
   private final PublicMessages publicMessages = new PublicMessages();
   private final List<MessageClient> all = new ArrayList<>();
 
-  MessageWorkload(World world, Dice dice, boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
-    int count = dice.between(2, 3);
+  MessageWorkload(World world, SeededRandom random, boolean isOneDiskEnough) {
+    super(world, random, isOneDiskEnough);
+    int count = random.between(2, 3);
     for (int i = 1; i <= count; i++) {
       all.add(new MessageClient(client("t" + i), sent, publicMessages, all));
     }
@@ -38,14 +38,14 @@ final class MessageWorkload extends Workload {
   }
 
   @Override
-  Map<Mark, Integer> marks() {
+  Map<CoverageMark, Integer> marks() {
     int read = all.stream().mapToInt(MessageClient::markedAsRead).sum();
     return Map.of(
-        Mark.ANSWER_SHOWN,
+        CoverageMark.ANSWER_SHOWN,
         sent.answersShown(),
-        Mark.MESSAGE_READ,
+        CoverageMark.MESSAGE_READ,
         read,
-        Mark.WRITTEN_FOR_EVERYBODY,
+        CoverageMark.WRITTEN_FOR_EVERYBODY,
         publicMessages.written());
   }
 }

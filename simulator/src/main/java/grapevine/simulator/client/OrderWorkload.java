@@ -3,12 +3,12 @@ package grapevine.simulator.client;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.history.HistoryEvent;
-import grapevine.simulator.history.SeenOrder;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.history.ObservedOrder;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FrontEndMachine;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public final class OrderWorkload extends Workload {
   private final Consumer<HistoryEvent> history;
   final AttemptLog attemptLog = new AttemptLog();
-  final List<Session> sessions = new ArrayList<>();
+  final List<SimulatedSession> sessions = new ArrayList<>();
   final long thinkMicros;
   private final boolean isRestaurantRun;
   int telephoneOrders;
@@ -30,45 +30,45 @@ public final class OrderWorkload extends Workload {
    */
   public OrderWorkload(
       World world,
-      Dice dice,
+      SeededRandom random,
       boolean isOneDiskEnough,
       boolean isRestaurantRun,
       Consumer<HistoryEvent> history) {
-    super(world, dice, isOneDiskEnough);
+    super(world, random, isOneDiskEnough);
     this.history = history;
     this.isRestaurantRun = isRestaurantRun;
-    this.thinkMicros = dice.between(20, 250) * Timeline.MILLI;
-    int count = dice.between(2, 6);
+    this.thinkMicros = random.between(20, 250) * VirtualTimeScheduler.MILLI;
+    int count = random.between(2, 6);
     for (int i = 1; i <= count; i++) {
-      sessions.add(new Session("c" + i, this, dice.fork("session " + i)));
+      sessions.add(new SimulatedSession("c" + i, this, random.fork("session " + i)));
     }
   }
 
   @Override
   public void begin() {
-    sessions.forEach(Session::think);
+    sessions.forEach(SimulatedSession::think);
   }
 
   @Override
   public boolean isIdle() {
-    return sessions.stream().allMatch(Session::isIdle);
+    return sessions.stream().allMatch(SimulatedSession::isIdle);
   }
 
   /** Every session reads all orders that it knows. */
   @Override
   void readEverything(Runnable whenDone) {
-    inTurn(sessions, Session::readEverything, whenDone);
+    inTurn(sessions, SimulatedSession::readEverything, whenDone);
   }
 
   /** Records the final state of each replica manager as a client would see it. */
   @Override
   public void inspect() {
     for (String replica : world.replicaNames()) {
-      List<SeenOrder> seen = new ArrayList<>();
-      for (Session session : sessions) {
-        for (Write.KnownOrder order : session.placedOrders()) {
-          QueryResult result = world.replica(replica).answer(Attempt.question(order));
-          Attempt.answered(result.answer(), attemptLog).ifPresent(seen::add);
+      List<ObservedOrder> seen = new ArrayList<>();
+      for (SimulatedSession session : sessions) {
+        for (ClientWrite.KnownOrder order : session.placedOrders()) {
+          QueryResult result = world.replica(replica).answer(WriteAttempt.question(order));
+          WriteAttempt.answered(result.answer(), attemptLog).ifPresent(seen::add);
         }
       }
       record(new HistoryEvent.AtTheEnd(replica, seen));
@@ -76,8 +76,8 @@ public final class OrderWorkload extends Workload {
   }
 
   @Override
-  public Map<Mark, Integer> marks() {
-    return Map.of(Mark.ORDERED_BY_TELEPHONE, telephoneOrders);
+  public Map<CoverageMark, Integer> marks() {
+    return Map.of(CoverageMark.ORDERED_BY_TELEPHONE, telephoneOrders);
   }
 
   boolean takesTelephoneOrders() {

@@ -11,19 +11,19 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.history.Purchase;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.history.ObservedPurchase;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** A simulated customer who places one order for online payment, and then pays, hesitates, changes their mind or leaves. */
 final class PayingCustomer {
-  private static final long LOOK_MICROS = 120 * Timeline.MILLI;
-  private static final long DITHER_MICROS = 500 * Timeline.MILLI;
+  private static final long LOOK_MICROS = 120 * VirtualTimeScheduler.MILLI;
+  private static final long DITHER_MICROS = 500 * VirtualTimeScheduler.MILLI;
   private static final long PIE_PENCE = 400;
 
   /** Alone it costs less than the provider takes. */
@@ -31,9 +31,9 @@ final class PayingCustomer {
 
   private final PaymentWorkload workload;
   private final SequentialClient client;
-  private final Dice dice;
+  private final SeededRandom random;
   private final Hash128 hash;
-  private final Purchase purchase;
+  private final ObservedPurchase purchase;
   private final Habit habit;
   private final boolean isAnnounced;
   private final Set<String> pages = new TreeSet<>();
@@ -56,17 +56,17 @@ final class PayingCustomer {
     this.isAnnounced = isAnnounced;
     this.workload = workload;
     this.client = workload.client(name);
-    this.dice = client.dice();
+    this.random = client.random();
     this.hash = DerivedIds.callId(name, "pies");
-    this.purchase = new Purchase(DerivedIds.orderId(hash), name);
-    this.habit = dice.chance(0.35) ? Habit.PAYS : dice.pick(List.of(Habit.values()));
+    this.purchase = new ObservedPurchase(DerivedIds.orderId(hash), name);
+    this.habit = random.chance(0.35) ? Habit.PAYS : random.pick(List.of(Habit.values()));
   }
 
   SequentialClient client() {
     return client;
   }
 
-  Purchase purchase() {
+  ObservedPurchase purchase() {
     return purchase;
   }
 
@@ -84,10 +84,10 @@ final class PayingCustomer {
   }
 
   void place() {
-    boolean isPriceChanging = dice.chance(0.2);
+    boolean isPriceChanging = random.chance(0.2);
     client.update(
         new Request(
-            hash, at -> order(PIE_PENCE + (isPriceChanging ? 10L * dice.between(0, 3) : 0))),
+            hash, at -> order(PIE_PENCE + (isPriceChanging ? 10L * random.between(0, 3) : 0))),
         isDone -> {
           waitForPage(client);
           if (habit == Habit.PAYS_IN_TWO_TABS) {
@@ -130,7 +130,7 @@ final class PayingCustomer {
       String page = pageOf(url);
       pages.add(page);
       act(tab, page);
-    } else if (habit == Habit.CHOOSES_THE_DOOR && dice.chance(0.3)) {
+    } else if (habit == Habit.CHOOSES_THE_DOOR && random.chance(0.3)) {
       chooseTheDoor();
     } else {
       tab.after(LOOK_MICROS, () -> waitForPage(tab));
@@ -146,7 +146,7 @@ final class PayingCustomer {
       case CHOOSES_THE_DOOR -> chooseTheDoor();
       case PAYS_AND_CHOOSES_THE_DOOR -> {
         pay(tab, page, LOOK_MICROS);
-        workload.later(dice.chance(0.5) ? LOOK_MICROS : 2 * DITHER_MICROS, this::chooseTheDoor);
+        workload.later(random.chance(0.5) ? LOOK_MICROS : 2 * DITHER_MICROS, this::chooseTheDoor);
       }
       case PAYS_AND_CANCELS -> {
         pay(tab, page, LOOK_MICROS);
@@ -164,8 +164,8 @@ final class PayingCustomer {
         meanMicros,
         () -> {
           if (!workload.provider().pay(page)) {
-            workload.reached(Mark.PAGE_WAS_CLOSED);
-          } else if (dice.chance(0.6)) {
+            workload.reached(CoverageMark.PAGE_WAS_CLOSED);
+          } else if (random.chance(0.6)) {
             // The customer comes back from the provider's page.
             workload.askProvider(tab, purchase.orderId(), "return to " + page, isDone -> {});
           }

@@ -21,15 +21,15 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.ProviderCall;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.MoneyChecker;
-import grapevine.simulator.history.Purchase;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Outboxes;
-import grapevine.simulator.world.SimulatedProvider;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.history.ObservedPurchase;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.SimulatedOutboxJobs;
+import grapevine.simulator.world.SimulatedPaymentProvider;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
 import java.util.EnumMap;
@@ -41,25 +41,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Generates load for invariants 34 and 35. Customers pay online, two cooks work, and an owner issues refunds, while the real outboxes call a {@link SimulatedProvider}. At the end, the cooks finish every order, and the clock is fast-forwarded until no work is left. {@link MoneyChecker} checks each order. */
+/** Generates load for invariants 34 and 35. Customers pay online, two cooks work, and an owner issues refunds, while the real outboxes call a {@link SimulatedPaymentProvider}. At the end, the cooks finish every order, and the clock is fast-forwarded until no work is left. {@link MoneyChecker} checks each order. */
 public final class PaymentWorkload extends Workload {
   static final String RESTAURANT = "pie-shop";
   static final int ORDERS_MAX = 10;
 
-  private static final long ORDER_MICROS = 700 * Timeline.MILLI;
-  private static final long WEATHER_MICROS = 400 * Timeline.MILLI;
-  private static final long WEBHOOK_MICROS = 40 * Timeline.MILLI;
+  private static final long ORDER_MICROS = 700 * VirtualTimeScheduler.MILLI;
+  private static final long WEATHER_MICROS = 400 * VirtualTimeScheduler.MILLI;
+  private static final long WEBHOOK_MICROS = 40 * VirtualTimeScheduler.MILLI;
   private static final long MINUTE_MILLIS = 60_000;
 
   private final WallClock clock;
-  private final SimulatedProvider provider;
-  private final Outboxes outboxes;
-  private final Map<Mark, Integer> marks = new EnumMap<>(Mark.class);
+  private final SimulatedPaymentProvider provider;
+  private final SimulatedOutboxJobs outboxes;
+  private final Map<CoverageMark, Integer> marks = new EnumMap<>(CoverageMark.class);
   // By order id.
   private final Map<String, PayingCustomer> customers = new LinkedHashMap<>();
-  private final Till till = new Till(this);
-  private final Inboxes inboxes = new Inboxes(this);
-  private final Set<Purchase> cooked = new LinkedHashSet<>();
+  private final WebhookSubscriber subscriber = new WebhookSubscriber(this);
+  private final CustomerInboxes inboxes = new CustomerInboxes(this);
+  private final Set<ObservedPurchase> cooked = new LinkedHashSet<>();
   private int clients;
   private boolean isClosed;
 
@@ -72,31 +72,31 @@ public final class PaymentWorkload extends Workload {
       WallClock clock,
       Consumer<ProviderCall> calls,
       Consumer<Task> tries,
-      Dice dice,
+      SeededRandom random,
       boolean isOneDiskEnough) {
     this(
         world,
         clock,
-        new SimulatedProvider(clock, dice.fork("provider")),
+        new SimulatedPaymentProvider(clock, random.fork("provider")),
         calls,
         tries,
-        dice,
+        random,
         isOneDiskEnough);
   }
 
   private PaymentWorkload(
       World world,
       WallClock clock,
-      SimulatedProvider provider,
+      SimulatedPaymentProvider provider,
       Consumer<ProviderCall> calls,
       Consumer<Task> tries,
-      Dice dice,
+      SeededRandom random,
       boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
+    super(world, random, isOneDiskEnough);
     this.clock = clock;
     this.provider = provider;
     this.outboxes =
-        new Outboxes(world, clock, provider, this::performers, calls, tries, this::reached);
+        new SimulatedOutboxJobs(world, clock, provider, this::performers, calls, tries, this::reached);
   }
 
   private Map<Task.Kind, ActionPerformer> performers(PaymentProvider called) {
@@ -106,7 +106,7 @@ public final class PaymentWorkload extends Workload {
         Task.Kind.RECONCILIATION,
         new Reconciler(called),
         Task.Kind.WEBHOOK,
-        till,
+        subscriber,
         Task.Kind.MAIL,
         inboxes,
         Task.Kind.PUSH,
@@ -115,7 +115,7 @@ public final class PaymentWorkload extends Workload {
 
   @Override
   public void begin() {
-    reached(Mark.PAYMENT_RUN);
+    reached(CoverageMark.PAYMENT_RUN);
     clock.follow(world.timeline());
     provider.serve(world, this::changed, this::reached);
     work();
@@ -130,23 +130,23 @@ public final class PaymentWorkload extends Workload {
   public PaymentWorkload restoredIn(World next) {
     PaymentWorkload again =
         new PaymentWorkload(
-            next, clock, provider, call -> {}, task -> {}, dice.fork("restored"), true);
+            next, clock, provider, call -> {}, task -> {}, random.fork("restored"), true);
     again.customers.putAll(customers);
     clock.follow(next.timeline());
-    if (dice.chance(0.5)) {
+    if (random.chance(0.5)) {
       provider.passADay();
     }
     provider.serve(next, again::changed, again::reached);
     provider.heal();
     customers
         .values()
-        .forEach(customer -> new AfterRestore(again).refundAgain(customer.purchase()));
+        .forEach(customer -> new PaymentRetriesAfterRestore(again).refundAgain(customer.purchase()));
     return again;
   }
 
   public void goOn() {
     work();
-    customers.values().forEach(customer -> new AfterRestore(this).payAgain(customer.purchase()));
+    customers.values().forEach(customer -> new PaymentRetriesAfterRestore(this).payAgain(customer.purchase()));
   }
 
   /** What keeps the cluster from resting; empty if there is nothing. */
@@ -166,7 +166,7 @@ public final class PaymentWorkload extends Workload {
   @Override
   public void inspect() {
     for (PayingCustomer customer : customers.values()) {
-      Purchase purchase = customer.purchase();
+      ObservedPurchase purchase = customer.purchase();
       for (String page : customer.pages()) {
         if (provider.model().pay(page)) {
           throw new InvariantViolated(
@@ -178,7 +178,7 @@ public final class PaymentWorkload extends Workload {
         checker(purchase).checkAtRest(found.order(), found.exactStatus());
         countEnding(purchase, found);
         if (customer.isAnnounced()) {
-          till.requireHeard(found.order());
+          subscriber.requireHeard(found.order());
           inboxes.requireHeard(purchase.customerId(), found);
         }
       } else if (!provider.model().statementsOf(purchase.orderId()).isEmpty()) {
@@ -189,24 +189,24 @@ public final class PaymentWorkload extends Workload {
   }
 
   @Override
-  public Map<Mark, Integer> marks() {
+  public Map<CoverageMark, Integer> marks() {
     return marks;
   }
 
-  SimulatedProvider provider() {
+  SimulatedPaymentProvider provider() {
     return provider;
   }
 
-  Purchase purchase(String orderId) {
+  ObservedPurchase purchase(String orderId) {
     return customers.get(orderId).purchase();
   }
 
-  MoneyChecker checker(Purchase purchase) {
+  MoneyChecker checker(ObservedPurchase purchase) {
     return new MoneyChecker(purchase, provider.model().statementsOf(purchase.orderId()));
   }
 
   /** Those that a cook has called ready. */
-  List<Purchase> cooked() {
+  List<ObservedPurchase> cooked() {
     return List.copyOf(cooked);
   }
 
@@ -222,14 +222,14 @@ public final class PaymentWorkload extends Workload {
     return clock.microsOf(millis);
   }
 
-  void reached(Mark mark) {
+  void reached(CoverageMark mark) {
     marks.merge(mark, 1, Integer::sum);
   }
 
   /** A client who knows what this one knows now, and need not wait for it. */
   SequentialClient beside(SequentialClient first) {
     SequentialClient second =
-        new SequentialClient(first.name, this, dice.fork("client " + clients++));
+        new SequentialClient(first.name, this, random.fork("client " + clients++));
     first.shareToken(second);
     return second;
   }
@@ -238,7 +238,7 @@ public final class PaymentWorkload extends Workload {
   void later(long meanMicros, Runnable action) {
     underWay++;
     world.after(
-        dice.around(meanMicros),
+        random.around(meanMicros),
         () -> {
           underWay--;
           action.run();
@@ -249,7 +249,7 @@ public final class PaymentWorkload extends Workload {
    * @param paidOnline as in {@link OrderCommand}
    */
   void move(
-      SequentialClient who, Purchase purchase, OrderTransition move, Boolean paidOnline, Runnable then) {
+      SequentialClient who, ObservedPurchase purchase, OrderTransition move, Boolean paidOnline, Runnable then) {
     if (move == OrderTransition.KITCHEN_IS_DONE) {
       cooked.add(purchase);
     }
@@ -273,7 +273,7 @@ public final class PaymentWorkload extends Workload {
 
   void letExpire(String orderId) {
     world
-        .replica(dice.pick(world.replicaNames()))
+        .replica(random.pick(world.replicaNames()))
         .expire(DerivedIds.callIdOf(orderId).orElseThrow());
   }
 
@@ -290,16 +290,16 @@ public final class PaymentWorkload extends Workload {
   private void work() {
     outboxes.begin();
     changeTheWeather();
-    new CollectingCook("cook 1", this).look();
-    new CollectingCook("cook 2", this).look();
+    new SimulatedKitchenTablet("cook 1", this).look();
+    new SimulatedKitchenTablet("cook 2", this).look();
   }
 
   /** A replica manager that has not heard of the feature level shows no order's payment. */
   private void waitForLevel() {
     if (world.isKnownToAll(FeatureLevel.SIXTH)) {
       // Each event is one more action, which costs time.
-      if (dice.chance(0.3)) {
-        till.register();
+      if (random.chance(0.3)) {
+        subscriber.register();
         inboxes.switchMailOn();
       }
       letCustomerIn();
@@ -313,24 +313,24 @@ public final class PaymentWorkload extends Workload {
       return;
     }
     PayingCustomer customer =
-        new PayingCustomer("payer " + customers.size(), this, till.isRegistered());
+        new PayingCustomer("payer " + customers.size(), this, subscriber.isRegistered());
     customers.put(customer.purchase().orderId(), customer);
     inboxes.open(customer.client(), customer::place);
-    world.after(dice.around(ORDER_MICROS), this::letCustomerIn);
+    world.after(random.around(ORDER_MICROS), this::letCustomerIn);
   }
 
   /** Something has changed at the provider. Its webhook can be lost, late or repeated. */
   private void changed(String orderId, boolean isRetried) {
     checker(purchase(orderId)).check();
     String event = "event " + clients++;
-    if (!isRetried && dice.chance(0.3)) {
-      reached(Mark.WEBHOOK_LOST);
+    if (!isRetried && random.chance(0.3)) {
+      reached(CoverageMark.WEBHOOK_LOST);
       return;
     }
     later(WEBHOOK_MICROS, () -> deliver(orderId, event, isRetried));
-    if (dice.chance(0.2)) {
-      reached(Mark.WEBHOOK_REPEATED);
-      String key = dice.chance(0.5) ? event : event + " again";
+    if (random.chance(0.2)) {
+      reached(CoverageMark.WEBHOOK_REPEATED);
+      String key = random.chance(0.5) ? event : event + " again";
       later(10 * WEBHOOK_MICROS, () -> deliver(orderId, key, false));
     }
   }
@@ -355,15 +355,15 @@ public final class PaymentWorkload extends Workload {
     if (isOver) {
       provider.heal();
       clock.setAllRight();
-    } else if (dice.chance(0.1)) {
-      reached(Mark.CLOCK_WENT_WRONG);
-      long errorMillis = dice.pick(List.of(1, 1, 20)) * MINUTE_MILLIS;
-      clock.setWrong(dice.pick(world.replicaNames()), dice.between(-errorMillis, errorMillis));
+    } else if (random.chance(0.1)) {
+      reached(CoverageMark.CLOCK_WENT_WRONG);
+      long errorMillis = random.pick(List.of(1, 1, 20)) * MINUTE_MILLIS;
+      clock.setWrong(random.pick(world.replicaNames()), random.between(-errorMillis, errorMillis));
     }
-    if (dice.chance(isOver ? 0.2 : 0.02)) {
-      reached(Mark.KEYS_FORGOTTEN);
+    if (random.chance(isOver ? 0.2 : 0.02)) {
+      reached(CoverageMark.KEYS_FORGOTTEN);
       provider.passADay();
-    } else if (dice.chance(isOver ? 1 : 0.03)) {
+    } else if (random.chance(isOver ? 1 : 0.03)) {
       clock.jump(20 * MINUTE_MILLIS);
     }
     world.after(WEATHER_MICROS, this::changeTheWeather);
@@ -404,32 +404,32 @@ public final class PaymentWorkload extends Workload {
     return Optional.empty();
   }
 
-  private void countEnding(Purchase purchase, OrderQuery.FoundOrder found) {
+  private void countEnding(ObservedPurchase purchase, OrderQuery.FoundOrder found) {
     OrderPayment payment = found.order().payment();
     boolean isCompleted = found.exactStatus() == OrderStatus.COMPLETED;
     boolean wasPaid =
         provider.model().statementsOf(purchase.orderId()).stream()
             .anyMatch(page -> page.paymentId() != null);
     boolean isTaken = payment.online() == OrderPayment.Online.TAKEN;
-    reachedIf(isCompleted && isTaken, Mark.PAID_ONLINE);
-    reachedIf(isTaken && found.order().wasShortened(), Mark.PAID_AND_SHORTENED);
-    reachedIf(wasPaid && !isTaken, Mark.HOLD_RELEASED);
-    reachedIf(wasPaid && found.order().isHidden(), Mark.HELD_AFTER_THE_END);
-    reachedIf(wasPaid && payment.method() != PaymentMethod.ONLINE, Mark.DOOR_BEAT_A_HOLD);
+    reachedIf(isCompleted && isTaken, CoverageMark.PAID_ONLINE);
+    reachedIf(isTaken && found.order().wasShortened(), CoverageMark.PAID_AND_SHORTENED);
+    reachedIf(wasPaid && !isTaken, CoverageMark.HOLD_RELEASED);
+    reachedIf(wasPaid && found.order().isHidden(), CoverageMark.HELD_AFTER_THE_END);
+    reachedIf(wasPaid && payment.method() != PaymentMethod.ONLINE, CoverageMark.DOOR_BEAT_A_HOLD);
     reachedIf(
-        found.order().isHidden() && found.exactStatus() == OrderStatus.EXPIRED, Mark.ENDED_UNPAID);
+        found.order().isHidden() && found.exactStatus() == OrderStatus.EXPIRED, CoverageMark.ENDED_UNPAID);
     reachedIf(
         isCompleted && payment.method() == PaymentMethod.ONLINE && !isTaken,
-        Mark.COOKED_AFTER_RELEASE);
+        CoverageMark.COOKED_AFTER_RELEASE);
     reachedIf(
-        isCompleted && checker(purchase).unpaidPence(found.order()) > 0, Mark.FOOD_WITHOUT_MONEY);
+        isCompleted && checker(purchase).unpaidPence(found.order()) > 0, CoverageMark.FOOD_WITHOUT_MONEY);
     for (OrderPayment.Refunded refund : payment.refunds()) {
-      reachedIf(refund.automatic(), Mark.REFUNDED_BY_ITSELF);
-      reachedIf(refund.state() == Refund.State.FAILED, Mark.REFUND_OWED);
+      reachedIf(refund.automatic(), CoverageMark.REFUNDED_BY_ITSELF);
+      reachedIf(refund.state() == Refund.State.FAILED, CoverageMark.REFUND_OWED);
     }
   }
 
-  private void reachedIf(boolean isReached, Mark mark) {
+  private void reachedIf(boolean isReached, CoverageMark mark) {
     if (isReached) {
       reached(mark);
     }

@@ -37,7 +37,7 @@ final class PublicMessages {
   private int reviewsAsked;
 
   void act(SequentialClient by, Runnable then) {
-    int choice = by.dice().between(0, 3);
+    int choice = by.random().between(0, 3);
     if (choice == 0 && notices < NOTICES_MAX) {
       post(by, then);
     } else if (choice == 1) {

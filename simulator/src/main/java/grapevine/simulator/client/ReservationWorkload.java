@@ -31,12 +31,12 @@ import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherFacts;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.check.NothingOversold;
-import grapevine.simulator.check.NothingOversold.Amount;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.OversellingChecker;
+import grapevine.simulator.check.OversellingChecker.Amount;
 import grapevine.simulator.client.SequentialClient.Request;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +46,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Generates load for invariant 31. Customers compete for a few pies, a voucher and the capacity of one 15-minute slot, and cancel while a slow cook starts their orders. Replica managers then release what those orders reserved. {@link NothingOversold} checks each decision. This class checks that the counts follow the decisions, and that the final counts match what the orders really reserve. */
+/** Generates load for invariant 31. Customers compete for a few pies, a voucher and the capacity of one 15-minute slot, and cancel while a slow cook starts their orders. Replica managers then release what those orders reserved. {@link OversellingChecker} checks each decision. This class checks that the counts follow the decisions, and that the final counts match what the orders really reserve. */
 public final class ReservationWorkload extends Workload {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";
   private static final String VOUCHER = "PANTRY";
-  private static final long PAUSE_MICROS = 100 * Timeline.MILLI;
-  private static final long LOOK_MICROS = 30 * Timeline.MILLI;
+  private static final long PAUSE_MICROS = 100 * VirtualTimeScheduler.MILLI;
+  private static final long LOOK_MICROS = 30 * VirtualTimeScheduler.MILLI;
   private static final long QUARTER = QuarterHour.of(1_700_020_000_000L);
   private static final Amount SUPPLY = new Amount(6, 1, 3);
   private static final int ORDERS_MAX = 60;
@@ -65,7 +65,7 @@ public final class ReservationWorkload extends Workload {
           new IssueVoucher(VOUCHER, DISCOUNT, SUPPLY.uses()),
           new SetSlotCapacity(RESTAURANT, SUPPLY.places()));
 
-  private final NothingOversold decisions;
+  private final OversellingChecker decisions;
   private final SequentialClient owner;
   private final List<SequentialClient> customers = List.of(client("p1"), client("p2"));
   // By order id: all that were sent, whatever became of them.
@@ -81,15 +81,15 @@ public final class ReservationWorkload extends Workload {
   private boolean isInspected;
   private int stopped;
 
-  ReservationWorkload(World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
+  ReservationWorkload(World world, OversellingChecker decisions, SeededRandom random, boolean isOneDiskEnough) {
+    super(world, random, isOneDiskEnough);
     this.decisions = decisions;
-    owner = new SequentialClient("pantry's owner", this, dice.fork("owner"));
+    owner = new SequentialClient("pantry's owner", this, random.fork("owner"));
   }
 
   /** The probe that the world of this workload needs. */
-  public static NothingOversold newChecker() {
-    return new NothingOversold(RESTAURANT, SUPPLY);
+  public static OversellingChecker newChecker() {
+    return new OversellingChecker(RESTAURANT, SUPPLY);
   }
 
   @Override
@@ -126,7 +126,7 @@ public final class ReservationWorkload extends Workload {
     if (isInspected) {
       return;
     }
-    String replica = owner.dice().pick(world.replicaNames());
+    String replica = owner.random().pick(world.replicaNames());
     world.replica(replica).read(this::counted);
     for (OrderQuery.FoundAdjustment found :
         world.replica(replica).read(this::due).orElse(List.of())) {
@@ -174,7 +174,7 @@ public final class ReservationWorkload extends Workload {
         new Request(hash, now -> order),
         result -> {
           if (result.isPresent() && result.get() instanceof ForcedResult.Done) {
-            if (customer.dice().chance(0.7)) {
+            if (customer.random().chance(0.7)) {
               cook(customer, order);
             }
             move(customer, order, OrderTransition.CUSTOMER_CANCELS, () -> think(customer));
@@ -185,8 +185,8 @@ public final class ReservationWorkload extends Workload {
   }
 
   private static PlaceOrder newOrder(Hash128 hash, SequentialClient customer) {
-    int pies = customer.dice().between(1, 2);
-    long discount = customer.dice().chance(0.5) ? DISCOUNT : 0;
+    int pies = customer.random().between(1, 2);
+    long discount = customer.random().chance(0.5) ? DISCOUNT : 0;
     String voucher = discount == 0 ? null : VOUCHER;
     Basket.Extras extras =
         new Basket.Extras(discount, voucher, null, new OrderTiming(20, 0, QUARTER), null);
@@ -197,7 +197,7 @@ public final class ReservationWorkload extends Workload {
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */
   private void cook(SequentialClient customer, PlaceOrder order) {
-    Dice own = customer.dice().fork(order.orderId());
+    SeededRandom own = customer.random().fork(order.orderId());
     SequentialClient cook = new SequentialClient("cook", this, own);
     cook.retryAfterTheEnd();
     customer.shareToken(cook);
@@ -292,25 +292,25 @@ public final class ReservationWorkload extends Workload {
     Amount counted = new Amount(pies, uses, places);
     Amount decided = decisions.takenAt(state.timestamps().value().forced());
     if (!counted.equals(decided)) {
-      throw new InvariantViolated(NothingOversold.NAME, counted + " are counted, not " + decided);
+      throw new InvariantViolated(OversellingChecker.NAME, counted + " are counted, not " + decided);
     }
     return counted;
   }
 
   private static void require(boolean isRight, String otherwise) {
     if (!isRight) {
-      throw new InvariantViolated(NothingOversold.NAME, otherwise);
+      throw new InvariantViolated(OversellingChecker.NAME, otherwise);
     }
   }
 
   @Override
-  Map<Mark, Integer> marks() {
+  Map<CoverageMark, Integer> marks() {
     return Map.of(
-        Mark.GIVEN_BACK,
+        CoverageMark.GIVEN_BACK,
         givenBack.size(),
-        Mark.TAKEN_AGAIN,
+        CoverageMark.TAKEN_AGAIN,
         takenAgain.size(),
-        Mark.COOKING_STOPPED,
+        CoverageMark.COOKING_STOPPED,
         stopped);
   }
 }

@@ -18,8 +18,8 @@ import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.SeededRandom;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -27,12 +27,12 @@ import java.util.function.LongFunction;
 /** A simulated client that makes one call at a time, through any front end, and passes the token from each call to the next. It retries an update with the same call id but newly generated facts. */
 final class SequentialClient {
   private static final int TRIES_MAX = 3;
-  private static final long RETRY_MICROS = 100 * Timeline.MILLI;
+  private static final long RETRY_MICROS = 100 * VirtualTimeScheduler.MILLI;
   private static final long FIRST_MILLIS = 1_700_000_000_000L;
 
   final String name;
   final Workload workload;
-  private final Dice dice;
+  private final SeededRandom random;
   private Token token = Token.EMPTY;
   private boolean retriesAfterTheEnd;
   private boolean lacksMajority;
@@ -44,14 +44,14 @@ final class SequentialClient {
     }
   }
 
-  SequentialClient(String name, Workload workload, Dice dice) {
+  SequentialClient(String name, Workload workload, SeededRandom random) {
     this.name = name;
     this.workload = workload;
-    this.dice = dice;
+    this.random = random;
   }
 
-  Dice dice() {
-    return dice;
+  SeededRandom random() {
+    return random;
   }
 
   Author author() {
@@ -64,12 +64,12 @@ final class SequentialClient {
   }
 
   void after(long meanMicros, Runnable action) {
-    workload.world.after(dice.around(meanMicros), action);
+    workload.world.after(random.around(meanMicros), action);
   }
 
   /** Sends an update. Passes on true if it was acknowledged and can no longer be lost. */
   void update(Request request, Consumer<Boolean> whenDone) {
-    if (dice.chance(0.1)) {
+    if (random.chance(0.1)) {
       // A double click: two records with one call id, and perhaps with different facts (R10).
       call(call -> asUpdate(call, request), completion -> {});
     }
@@ -95,7 +95,7 @@ final class SequentialClient {
         call -> asUpdate(call, request),
         completion -> {
           if (completion.orElse(null) instanceof Acknowledged acknowledged) {
-            Dependencies.requireKept(token, acknowledged.token());
+            TokenCoverageChecker.requireKept(token, acknowledged.token());
             token = acknowledged.token();
             whenDone.accept(workload.isPromised(acknowledged.durability()));
           } else if (isToTryAgain(attempt)) {
@@ -156,7 +156,7 @@ final class SequentialClient {
   /** Sends a query. Passes on the answer, or empty if there was no reliable one. */
   void ask(Query<?> query, Consumer<Optional<Answer>> whenDone) {
     call(
-        Attempt.query(token, Payload.of(Json.bytes(query))),
+        WriteAttempt.query(token, Payload.of(Json.bytes(query))),
         counted(
             completion -> {
               if (completion.orElse(null) instanceof Answered answered
@@ -210,7 +210,7 @@ final class SequentialClient {
             whenDone.accept(completion);
           }
         };
-    dice.pick(workload.world.frontEnds())
+    random.pick(workload.world.frontEnds())
         .call(
             input,
             outcome -> {
@@ -220,7 +220,7 @@ final class SequentialClient {
               }
               once.accept(Optional.ofNullable(outcome.completion()));
             });
-    workload.world.after(Attempt.CLIENT_LIMIT_MICROS, () -> once.accept(Optional.empty()));
+    workload.world.after(WriteAttempt.CLIENT_LIMIT_MICROS, () -> once.accept(Optional.empty()));
   }
 
   /** Counts an operation as under way until it has its result. */

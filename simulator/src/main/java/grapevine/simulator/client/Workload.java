@@ -11,8 +11,8 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.Payload;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Mark;
-import grapevine.simulator.world.Dice;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.World;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ public abstract class Workload {
   static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);
 
   final World world;
-  final Dice dice;
+  final SeededRandom random;
   private final boolean isOneDiskEnough;
 
   /** Once this is set, nobody begins anything new. */
@@ -40,9 +40,9 @@ public abstract class Workload {
    * @param isOneDiskEnough whether no disk is lost in this run. Otherwise a write on one disk may
    *     be lost
    */
-  Workload(World world, Dice dice, boolean isOneDiskEnough) {
+  Workload(World world, SeededRandom random, boolean isOneDiskEnough) {
     this.world = world;
-    this.dice = dice;
+    this.random = random;
     this.isOneDiskEnough = isOneDiskEnough;
   }
 
@@ -74,7 +74,7 @@ public abstract class Workload {
   }
 
   /** How often the clients have seen the events that a campaign must reach. */
-  Map<Mark, Integer> marks() {
+  Map<CoverageMark, Integer> marks() {
     return Map.of();
   }
 
@@ -85,7 +85,7 @@ public abstract class Workload {
 
   /** Creates a client with dice of its own. */
   final SequentialClient client(String name) {
-    return new SequentialClient(name, this, dice.fork(name));
+    return new SequentialClient(name, this, random.fork(name));
   }
 
   /** Whether a write on this many disks can no longer be lost. */

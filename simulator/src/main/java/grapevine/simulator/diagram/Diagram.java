@@ -10,14 +10,14 @@ import java.util.stream.Stream;
  *
  * @param processes in the order of their lines
  */
-public record Diagram(List<String> processes, List<Step> steps) {
+public record Diagram(List<String> processes, List<DiagramStep> steps) {
   public Diagram {
     processes = List.copyOf(processes);
     steps = List.copyOf(steps);
   }
 
   /** Clients come first, then front ends, replica managers, and the forced log. */
-  public static Diagram of(List<Step> steps) {
+  public static Diagram of(List<DiagramStep> steps) {
     List<String> processes =
         steps.stream()
             .flatMap(step -> Stream.of(step.at(), step.to()))

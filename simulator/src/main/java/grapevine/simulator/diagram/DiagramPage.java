@@ -76,7 +76,7 @@ public final class DiagramPage {
     data.append(at).append("\">{\"processes\":").append(json(diagram.processes()));
     data.append(",\"steps\":[");
     String between = "\n";
-    for (Step step : diagram.steps()) {
+    for (DiagramStep step : diagram.steps()) {
       data.append(between).append(json(step));
       between = ",\n";
     }

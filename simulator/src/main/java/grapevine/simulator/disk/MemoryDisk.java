@@ -181,8 +181,8 @@ public final class MemoryDisk extends JournalInMemory {
     }
 
     @Override
-    public OpenLists lists() {
-      return OpenLists.inMemory(() -> rows.stateAt(saved().timestamps()));
+    public OpenOrderListReader lists() {
+      return OpenOrderListReader.inMemory(() -> rows.stateAt(saved().timestamps()));
     }
 
     private ValueRow row(CallId callId) {

@@ -30,7 +30,7 @@ public interface OpenDisk extends AutoCloseable {
   /** Returns what is needed to let an order expire; empty if it was answered or does not exist. */
   Optional<Unanswered> unanswered(CallId order);
 
-  OpenLists lists();
+  OpenOrderListReader lists();
 
   default ReplicaReply.QueryReply reply(Effect.Answer asked) {
     QueryResult result = answer(asked.query());

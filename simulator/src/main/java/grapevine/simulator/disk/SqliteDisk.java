@@ -128,8 +128,8 @@ public final class SqliteDisk implements Disk {
     }
 
     @Override
-    public OpenLists lists() {
-      return new OpenLists() {
+    public OpenOrderListReader lists() {
+      return new OpenOrderListReader() {
         @Override
         public <T> T read(CommittedStateSource.Reading<T> reading) {
           return reader.newest(reading);

@@ -22,15 +22,15 @@ public final class Gallery {
   private static final String LINKS =
       "<link rel=\"stylesheet\" href=\"diagram.css\">\n<script src=\"diagram.js\" defer></script>\n";
 
-  private final List<Rule> rules;
+  private final List<ProtocolRule> rules;
 
-  Gallery(List<Rule> rules) {
+  Gallery(List<ProtocolRule> rules) {
     this.rules = rules;
   }
 
   /** The arguments are the path of protocol.md, and the folder to write the pages into. */
   public static void main(String[] arguments) throws IOException {
-    List<Rule> rules = Rule.allOf(Files.readString(Path.of(arguments[0])));
+    List<ProtocolRule> rules = ProtocolRule.allOf(Files.readString(Path.of(arguments[0])));
     Path folder = Files.createDirectories(Path.of(arguments[1]));
     for (Map.Entry<String, String> page : new Gallery(rules).pages().entrySet()) {
       Files.writeString(folder.resolve(page.getKey()), page.getValue());
@@ -43,14 +43,14 @@ public final class Gallery {
     pages.put("diagram.js", DiagramPage.script());
     pages.put("diagram.css", DiagramPage.styles());
     pages.put("index.html", index());
-    for (Rule rule : rules) {
-      pages.put(Rule.fileOf(rule.name()), page(rule));
+    for (ProtocolRule rule : rules) {
+      pages.put(ProtocolRule.fileOf(rule.name()), page(rule));
     }
     return pages;
   }
 
   /** The scenarios on the page of a rule. Those that the rule names come first. */
-  static List<String> shownBy(Rule rule) {
+  static List<String> shownBy(ProtocolRule rule) {
     List<String> first =
         Scenarios.names().stream()
             .filter(name -> rules(name).get(0).equals(rule.name()))
@@ -59,7 +59,7 @@ public final class Gallery {
     return first.isEmpty() ? mentioning(rule) : first;
   }
 
-  private static List<String> mentioning(Rule rule) {
+  private static List<String> mentioning(ProtocolRule rule) {
     return Scenarios.names().stream().filter(name -> rules(name).contains(rule.name())).toList();
   }
 
@@ -68,14 +68,14 @@ public final class Gallery {
     page.append("<h1>The rules of Grapevine, as animated diagrams</h1>\n<p>In each diagram, ");
     page.append("a line is a process, and time goes to the right. An arrow is a message.</p>\n");
     page.append("<ul>\n");
-    for (Rule rule : rules) {
+    for (ProtocolRule rule : rules) {
       page.append("<li>").append(link(rule.name(), "")).append(". ");
       page.append(DiagramPage.escaped(rule.title())).append("</li>\n");
     }
     return page.append("</ul>\n</main></body></html>\n").toString();
   }
 
-  private static String page(Rule rule) {
+  private static String page(ProtocolRule rule) {
     String title = rule.name() + ". " + rule.title();
     StringBuilder page = new StringBuilder(DiagramPage.head(title, LINKS));
     page.append("<p><a href=\"index.html\">All rules</a></p>\n<h1>");
@@ -104,7 +104,7 @@ public final class Gallery {
   private static String link(String rule, String scenario) {
     String place = scenario.isEmpty() ? "" : "#" + scenario;
     String text = scenario.isEmpty() ? rule : titleOf(scenario);
-    return "<a href=\"" + Rule.fileOf(rule) + place + "\">" + text + "</a>";
+    return "<a href=\"" + ProtocolRule.fileOf(rule) + place + "\">" + text + "</a>";
   }
 
   /** The rules that a scenario shows, the most important first. */

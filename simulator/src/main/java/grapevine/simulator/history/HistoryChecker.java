@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class HistoryChecker {
   private final ObservedWrites allWrites = new ObservedWrites();
   private final TreeMap<String, ObservedSession> sessions = new TreeMap<>();
-  private final FinalStates finalStates = new FinalStates(allWrites);
+  private final FinalStateChecker finalStates = new FinalStateChecker(allWrites);
   private int okWrites;
   private int okReads;
   private int readsOfOthers;
@@ -31,7 +31,7 @@ public final class HistoryChecker {
       return;
     }
     if (finalStates.size() > 0) {
-      throw Promise.BAD_HISTORY.broken("after the end: " + event);
+      throw ConsistencyGuarantee.BAD_HISTORY.broken("after the end: " + event);
     }
     if (event instanceof HistoryEvent.WriteInvoked invoked) {
       writeInvoked(invoked);
@@ -60,19 +60,19 @@ public final class HistoryChecker {
   private void writeInvoked(HistoryEvent.WriteInvoked event) {
     ObservedSession session = session(event.session());
     ObservedWrite write = allWrites.add(event, session.known());
-    session.begins(event.position(), new Operation(session.known(), Optional.of(write), List.of()));
+    session.begins(event.position(), new InFlightOperation(session.known(), Optional.of(write), List.of()));
   }
 
   private void readInvoked(HistoryEvent.ReadInvoked event) {
     ObservedSession session = session(event.session());
     session.begins(
-        event.position(), new Operation(session.known(), Optional.empty(), event.orders()));
+        event.position(), new InFlightOperation(session.known(), Optional.empty(), event.orders()));
   }
 
   private void completed(HistoryEvent.Completed event) {
     ObservedSession session = session(event.session());
-    Operation operation = session.ends(event.position());
-    Answer answer = new Answer(session.name() + " at " + event.position(), event.seen(), allWrites);
+    InFlightOperation operation = session.ends(event.position());
+    ObservedResponse answer = new ObservedResponse(session.name() + " at " + event.position(), event.seen(), allWrites);
     BitSet known = answer.addedTo(operation.known());
     requireNothingMissing(session, operation, event, answer, known);
     session.learns(known);
@@ -90,9 +90,9 @@ public final class HistoryChecker {
 
   private void requireNothingMissing(
       ObservedSession session,
-      Operation operation,
+      InFlightOperation operation,
       HistoryEvent.Completed event,
-      Answer answer,
+      ObservedResponse answer,
       BitSet owed) {
     TreeSet<String> orders = new TreeSet<>(answer.orders());
     if (event.result() == Result.OK) {
@@ -109,24 +109,24 @@ public final class HistoryChecker {
   }
 
   /** Returns the promise that is broken because this write is missing. */
-  private Promise brokenBy(
-      ObservedWrite missing, ObservedSession session, Operation operation, Answer answer) {
+  private ConsistencyGuarantee brokenBy(
+      ObservedWrite missing, ObservedSession session, InFlightOperation operation, ObservedResponse answer) {
     boolean wasKnown = operation.known().get(missing.number());
     if (wasKnown && missing.isOf(session.name()) && missing.isAcknowledged()) {
-      return Promise.READ_YOUR_WRITES;
+      return ConsistencyGuarantee.READ_YOUR_WRITES;
     }
     if (wasKnown && session.wasShown(missing)) {
-      return Promise.MONOTONIC_READS;
+      return ConsistencyGuarantee.MONOTONIC_READS;
     }
     boolean hasLaterShown =
         answer.writes().stream()
             .filter(missing::isOfTheSameSessionAs)
             .anyMatch(later -> later.past().get(missing.number()));
-    return hasLaterShown ? Promise.MONOTONIC_WRITES : Promise.WRITES_FOLLOW_READS;
+    return hasLaterShown ? ConsistencyGuarantee.MONOTONIC_WRITES : ConsistencyGuarantee.WRITES_FOLLOW_READS;
   }
 
   private static void writeCompleted(
-      ObservedSession session, ObservedWrite write, Result result, Answer answer, BitSet known) {
+      ObservedSession session, ObservedWrite write, Result result, ObservedResponse answer, BitSet known) {
     write.completed(result);
     if (result == Result.OK) {
       session.owns(write);
@@ -137,7 +137,7 @@ public final class HistoryChecker {
     }
   }
 
-  private void count(ObservedSession session, Operation operation, Answer answer) {
+  private void count(ObservedSession session, InFlightOperation operation, ObservedResponse answer) {
     if (operation.write().isPresent()) {
       okWrites++;
       return;

@@ -45,7 +45,7 @@ public sealed interface HistoryEvent {
    * @param seen the orders in the answer to a read, or to the read that came before a write. Every
    *     attempt of the write depends on all of them, unless they show the write itself
    */
-  record Completed(String session, int position, Result result, List<SeenOrder> seen)
+  record Completed(String session, int position, Result result, List<ObservedOrder> seen)
       implements HistoryEvent {
     public Completed {
       seen = List.copyOf(seen);
@@ -56,7 +56,7 @@ public sealed interface HistoryEvent {
   record HandedOver(String from, String to) implements HistoryEvent {}
 
   /** All orders at one replica, some time after the faults. */
-  record AtTheEnd(String replica, List<SeenOrder> orders) implements HistoryEvent {
+  record AtTheEnd(String replica, List<ObservedOrder> orders) implements HistoryEvent {
     public AtTheEnd {
       orders = List.copyOf(orders);
     }

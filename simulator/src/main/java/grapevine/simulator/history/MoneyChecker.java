@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param pages the provider's statement for each page that was opened for the order
  */
-public record MoneyChecker(Purchase purchase, List<ProviderStatus> pages) {
+public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages) {
   private static final String PAID_TWICE = "paid-twice";
   private static final String WITHOUT_FOOD = "paid-without-food";
   private static final String DOUBLED = "refund-doubled";
@@ -36,7 +36,7 @@ public record MoneyChecker(Purchase purchase, List<ProviderStatus> pages) {
         "a refund is there twice");
     for (Refunded made :
         made().filter(each -> !isAutomatic(each) && !isByDashboard(each)).toList()) {
-      Purchase.AskedRefund asked = purchase.refunds().get(made.id());
+      ObservedPurchase.AskedRefund asked = purchase.refunds().get(made.id());
       require(
           asked != null
               && asked.pence() == made.pence()
@@ -68,7 +68,7 @@ public record MoneyChecker(Purchase purchase, List<ProviderStatus> pages) {
       require(keptPence <= 0, WITHOUT_FOOD, keptPence + "p are kept for " + order);
       return;
     }
-    Purchase.HandedOver handed = purchase.handedOver().orElseThrow();
+    ObservedPurchase.HandedOver handed = purchase.handedOver().orElseThrow();
     require(keptPence <= order.totalPence(), WITHOUT_FOOD, keptPence + "p are kept for " + order);
     require(
         keptPence + handed.collectedPence() <= handed.pricePence(),
@@ -87,12 +87,12 @@ public record MoneyChecker(Purchase purchase, List<ProviderStatus> pages) {
 
   /** For a completed order: the food that nobody has paid, because the cook saw it as paid. */
   public long unpaidPence(Order order) {
-    return purchase.handedOver().filter(Purchase.HandedOver::isPaidOnline).isPresent()
+    return purchase.handedOver().filter(ObservedPurchase.HandedOver::isPaidOnline).isPresent()
         ? Math.max(0, order.totalPence() - takenPence() + automaticPence())
         : 0;
   }
 
-  private void checkGranted(String id, Purchase.AskedRefund asked, Order order) {
+  private void checkGranted(String id, ObservedPurchase.AskedRefund asked, Order order) {
     if (!Boolean.TRUE.equals(asked.isGranted()) || made().anyMatch(made -> made.id().equals(id))) {
       return;
     }

@@ -8,26 +8,26 @@ final class ObservedSession {
   private final String name;
   private final BitSet known = new BitSet();
   private final BitSet shown = new BitSet();
-  private final TreeMap<Integer, Operation> underWay = new TreeMap<>();
+  private final TreeMap<Integer, InFlightOperation> underWay = new TreeMap<>();
   private int lastPosition = Integer.MIN_VALUE;
 
   ObservedSession(String name) {
     this.name = name;
   }
 
-  void begins(int position, Operation operation) {
+  void begins(int position, InFlightOperation operation) {
     if (position <= lastPosition) {
-      throw Promise.BAD_HISTORY.broken(
+      throw ConsistencyGuarantee.BAD_HISTORY.broken(
           name + " begins at " + position + ", which is not after " + lastPosition);
     }
     lastPosition = position;
     underWay.put(position, operation);
   }
 
-  Operation ends(int position) {
-    Operation operation = underWay.remove(position);
+  InFlightOperation ends(int position) {
+    InFlightOperation operation = underWay.remove(position);
     if (operation == null) {
-      throw Promise.BAD_HISTORY.broken(name + " has nothing under way at " + position);
+      throw ConsistencyGuarantee.BAD_HISTORY.broken(name + " has nothing under way at " + position);
     }
     return operation;
   }
@@ -54,7 +54,7 @@ final class ObservedSession {
 
   void requireNothingUnderWay() {
     if (!underWay.isEmpty()) {
-      throw Promise.UNANSWERED.broken(name + " got no answer to operations " + underWay.keySet());
+      throw ConsistencyGuarantee.UNANSWERED.broken(name + " got no answer to operations " + underWay.keySet());
     }
   }
 

@@ -23,7 +23,7 @@ final class ObservedWrite {
     isAcknowledged = result == Result.OK;
     hasFailed = result == Result.FAIL;
     if (hasFailed && wasShown) {
-      throw Promise.NO_EFFECT.broken(this + " failed, but was shown before");
+      throw ConsistencyGuarantee.NO_EFFECT.broken(this + " failed, but was shown before");
     }
   }
 

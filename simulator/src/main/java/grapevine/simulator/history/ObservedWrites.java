@@ -15,10 +15,10 @@ final class ObservedWrites {
   ObservedWrite add(HistoryEvent.WriteInvoked asked, BitSet past) {
     ObservedWrite write = new ObservedWrite(writes.size(), asked, past);
     if (byId.putIfAbsent(asked.write(), write) != null) {
-      throw Promise.BAD_HISTORY.broken("two writes have the name " + asked.write());
+      throw ConsistencyGuarantee.BAD_HISTORY.broken("two writes have the name " + asked.write());
     }
     if (write.isPlacing() && placing(asked.order()).isPresent()) {
-      throw Promise.BAD_HISTORY.broken("two writes place order " + asked.order());
+      throw ConsistencyGuarantee.BAD_HISTORY.broken("two writes place order " + asked.order());
     }
     writes.add(write);
     byOrder.computeIfAbsent(asked.order(), order -> new ArrayList<>()).add(write);

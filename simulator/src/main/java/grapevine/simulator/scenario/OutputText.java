@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
  * every machine. Leaves out the incarnation of a member if it is the first.
  */
 final class OutputText {
-  private final Orders orders;
+  private final ScenarioOrders orders;
   // Only accessed by dot, so its sequence does not matter.
   private final Map<Dot, String> keys = new LinkedHashMap<>();
 
-  OutputText(Orders orders) {
+  OutputText(ScenarioOrders orders) {
     this.orders = orders;
   }
 

@@ -14,10 +14,10 @@ import grapevine.protocol.ReplicaSettings;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.simulator.diagram.Recorder;
-import grapevine.simulator.diagram.Step;
+import grapevine.simulator.diagram.DiagramRecorder;
+import grapevine.simulator.diagram.DiagramStep;
 import grapevine.simulator.disk.MemoryDisk;
-import grapevine.simulator.disk.StateDisk;
+import grapevine.simulator.disk.OrderingStateDisk;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,18 +37,18 @@ final class ScenarioRun implements AutoCloseable {
   private static final int PRICE_PENCE = 500;
   private static final String DEFAULT_SESSION = "somebody";
 
-  private final Orders orders = new Orders();
+  private final ScenarioOrders orders = new ScenarioOrders();
   private final OutputText words = new OutputText(orders);
-  private final Clients clients = new Clients();
+  private final ScenarioClients clients = new ScenarioClients();
   private final TreeMap<Long, String> values = new TreeMap<>();
-  private final Recorder recorder = new Recorder(orders::keysIn);
-  private final Recording recording =
-      new Recording(recorder, name -> cluster().process(name).missing());
+  private final DiagramRecorder recorder = new DiagramRecorder(orders::keysIn);
+  private final ScenarioRecorder recording =
+      new ScenarioRecorder(recorder, name -> cluster().process(name).missing());
   private final List<ScriptedNetwork.Message> held = new ArrayList<>();
   private List<String> lines = new ArrayList<>();
   private boolean isBrief;
-  private Cluster cluster;
-  private Erasures erasures;
+  private ScenarioCluster cluster;
+  private ScenarioErasures erasures;
 
   /** Runs the commands of a block and returns their output. */
   List<String> play(Scenario.Block block) {
@@ -57,7 +57,7 @@ final class ScenarioRun implements AutoCloseable {
     for (String line : block.commands()) {
       lines = new ArrayList<>();
       isBrief = line.startsWith("briefly ");
-      Command command = new Command(line.replaceFirst("^(quietly|briefly) ", ""));
+      ScenarioCommand command = new ScenarioCommand(line.replaceFirst("^(quietly|briefly) ", ""));
       recording.begin(line, command);
       carryOut(command);
       if (!line.startsWith("quietly ")) {
@@ -67,12 +67,12 @@ final class ScenarioRun implements AutoCloseable {
     return output;
   }
 
-  private Cluster cluster() {
+  private ScenarioCluster cluster() {
     return cluster;
   }
 
   /** The steps so far, for a diagram. */
-  List<Step> steps() {
+  List<DiagramStep> steps() {
     return recorder.steps();
   }
 
@@ -89,14 +89,14 @@ final class ScenarioRun implements AutoCloseable {
     return line.matches("((rm|fe)\\d+|forced-log) -> ((rm|fe)\\d+|forced-log): .*");
   }
 
-  private void carryOut(Command command) {
+  private void carryOut(ScenarioCommand command) {
     switch (command.verb()) {
       case "cluster" -> build(command);
       case "update" -> update(command);
       case "forced" -> forced(command);
       case "raise" -> raise(command);
       case "reserve" -> reserve(command);
-      case "erase" -> force(command, "operator", orders.callId(Orders.ERASURE), orders.erase());
+      case "erase" -> force(command, "operator", orders.callId(ScenarioOrders.ERASURE), orders.erase());
       case "look" -> erasures.look(command.word(0), command.number("minute", 0));
       case "erasers" ->
           erasures.work(Erasure.Stage.valueOf(command.option("until", "COMPLETE")), this::gossip);
@@ -121,7 +121,7 @@ final class ScenarioRun implements AutoCloseable {
     command.requireNothingLeft();
   }
 
-  private void replica(Command command) {
+  private void replica(ScenarioCommand command) {
     String name = command.word(0);
     switch (command.verb()) {
       case "stall" -> cluster.process(name).stall();
@@ -140,7 +140,7 @@ final class ScenarioRun implements AutoCloseable {
     }
   }
 
-  private void build(Command command) {
+  private void build(ScenarioCommand command) {
     if (cluster != null) {
       throw command.wrong("comes twice");
     }
@@ -160,14 +160,14 @@ final class ScenarioRun implements AutoCloseable {
             Collections.emptySortedMap());
     boolean isErasing = command.words().contains("erasing");
     cluster =
-        new Cluster(
+        new ScenarioCluster(
             small,
-            isErasing ? StateDisk::new : MemoryDisk::new,
+            isErasing ? OrderingStateDisk::new : MemoryDisk::new,
             words,
             clients,
             this::print,
             recorder);
-    erasures = new Erasures(cluster, orders, clients, this::print);
+    erasures = new ScenarioErasures(cluster, orders, clients, this::print);
     List<String> replicas = numbered("rm", command.number("rms", 3));
     FrontEndSettings frontEnd =
         new FrontEndSettings(
@@ -186,7 +186,7 @@ final class ScenarioRun implements AutoCloseable {
       replicas.forEach(cluster::start);
       cluster.deliverAll();
       if (isErasing) {
-        raise(new Command("raise " + FeatureLevel.SIXTH));
+        raise(new ScenarioCommand("raise " + FeatureLevel.SIXTH));
         cluster.deliverAll();
       }
       lines.clear();
@@ -198,7 +198,7 @@ final class ScenarioRun implements AutoCloseable {
   }
 
   // With several replica managers: sends them one update with one token, as a front end does.
-  private void update(Command command) {
+  private void update(ScenarioCommand command) {
     String key = command.word(0);
     String session = command.option("as", DEFAULT_SESSION);
     Payload operation = operation(command);
@@ -220,22 +220,22 @@ final class ScenarioRun implements AutoCloseable {
     }
   }
 
-  private Payload operation(Command command) {
+  private Payload operation(ScenarioCommand command) {
     return orders.operation(
         command.word(0),
-        command.option("of", Orders.CUSTOMER),
+        command.option("of", ScenarioOrders.CUSTOMER),
         command.number("price", PRICE_PENCE),
         command.number("minute", 0));
   }
 
   // Places an order by a forced update, as for limited portions.
-  private void reserve(Command command) {
+  private void reserve(ScenarioCommand command) {
     String session = command.option("as", DEFAULT_SESSION);
     force(command, session, orders.callId(command.word(0)), operation(command));
   }
 
   // Registers a name. By default every session has a key of its own for the same name.
-  private void forced(Command command) {
+  private void forced(ScenarioCommand command) {
     String name = command.word(0);
     String session = command.option("as", DEFAULT_SESSION);
     CallId callId = orders.callId(command.option("key", name + "/" + session));
@@ -243,12 +243,12 @@ final class ScenarioRun implements AutoCloseable {
   }
 
   // All replica managers propose the same update, so it has the same call id at each.
-  private void raise(Command command) {
+  private void raise(ScenarioCommand command) {
     int level = Integer.parseInt(command.word(0));
     force(command, "operator", orders.callId("level-" + level), orders.raise(level));
   }
 
-  private void force(Command command, String session, CallId callId, Payload operation) {
+  private void force(ScenarioCommand command, String session, CallId callId, Payload operation) {
     String at = command.option("at", "rm1");
     Token token = clients.token(session);
     long request = command.number("request", 1);
@@ -264,7 +264,7 @@ final class ScenarioRun implements AutoCloseable {
     }
   }
 
-  private void change(Command command) {
+  private void change(ScenarioCommand command) {
     String who = command.word(2);
     cluster.change(
         command.word(0),
@@ -275,7 +275,7 @@ final class ScenarioRun implements AutoCloseable {
         });
   }
 
-  private void query(Command command) {
+  private void query(ScenarioCommand command) {
     boolean hasToken = command.has("as");
     String session = command.option("as", DEFAULT_SESSION);
     String at = command.option("at", "rm1");
@@ -294,7 +294,7 @@ final class ScenarioRun implements AutoCloseable {
   }
 
   /** Prints a session's token. With counts, first gives the session a token with these counts. */
-  private void token(Command command) {
+  private void token(ScenarioCommand command) {
     String session = command.word(0);
     TreeMap<MemberId, Long> counts = new TreeMap<>();
     command.counts().forEach((name, count) -> counts.put(new MemberId(name, 1), count));
@@ -304,7 +304,7 @@ final class ScenarioRun implements AutoCloseable {
     printToken(session);
   }
 
-  private void handOver(Command command) {
+  private void handOver(ScenarioCommand command) {
     String to = command.word(1);
     clients.set(to, clients.token(to).merge(clients.token(command.word(0))));
     printToken(to);
@@ -314,7 +314,7 @@ final class ScenarioRun implements AutoCloseable {
     print(session + " holds " + words.token(clients.token(session)));
   }
 
-  private void tick(Command command) {
+  private void tick(ScenarioCommand command) {
     String name = command.word(0);
     int ticks = command.words().size() > 1 ? Integer.parseInt(command.word(1)) : 1;
     for (int tick = 1; tick <= ticks; tick++) {
@@ -334,7 +334,7 @@ final class ScenarioRun implements AutoCloseable {
     cluster.deliverAll();
   }
 
-  private void deliver(Command command) {
+  private void deliver(ScenarioCommand command) {
     String only = command.option("only", "all");
     for (String pair : command.words()) {
       String[] ends = ends(command, pair);
@@ -361,7 +361,7 @@ final class ScenarioRun implements AutoCloseable {
     }
   }
 
-  private void hold(Command command) {
+  private void hold(ScenarioCommand command) {
     String[] ends = ends(command, command.word(0));
     List<ScriptedNetwork.Message> messages = cluster.network().find(ends[0], ends[1], "all");
     messages.forEach(cluster.network()::remove);
@@ -373,7 +373,7 @@ final class ScenarioRun implements AutoCloseable {
     held.clear();
   }
 
-  private static String[] ends(Command command, String pair) {
+  private static String[] ends(ScenarioCommand command, String pair) {
     String[] ends = pair.split(">", -1);
     if (ends.length != 2) {
       throw command.wrong("needs from>to");
@@ -381,14 +381,14 @@ final class ScenarioRun implements AutoCloseable {
     return ends;
   }
 
-  private void cut(Command command) {
+  private void cut(ScenarioCommand command) {
     for (String pair : command.words()) {
       String[] ends = ends(command, pair);
       cluster.network().cut(ends[0], ends[1]);
     }
   }
 
-  private void heal(Command command) {
+  private void heal(ScenarioCommand command) {
     for (String pair : command.words()) {
       String[] ends = ends(command, pair);
       cluster.network().heal(ends[0], ends[1]);
@@ -407,7 +407,7 @@ final class ScenarioRun implements AutoCloseable {
         }
       }
     }
-    side.forEach(one -> cutBothWays(one, ForcedLog.NAME));
+    side.forEach(one -> cutBothWays(one, ScriptedForcedLog.NAME));
   }
 
   private void cutBothWays(String one, String other) {
@@ -415,12 +415,12 @@ final class ScenarioRun implements AutoCloseable {
     cluster.network().cut(other, one);
   }
 
-  private void link(Command command) {
+  private void link(ScenarioCommand command) {
     String[] ends = ends(command, command.word(0));
     cluster.link(ends[0], ends[1], command.word(1).equals("up"));
   }
 
-  private void state(Command command) {
+  private void state(ScenarioCommand command) {
     List<String> names = command.words().isEmpty() ? cluster.running() : command.words();
     for (String name : names) {
       ReplicaReport report = cluster.process(name).report();

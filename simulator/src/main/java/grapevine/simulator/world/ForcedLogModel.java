@@ -12,15 +12,15 @@ import java.util.TreeSet;
 
 /** A model of the forced log, which a Raft library provides in a real cluster. A leader must reach more than half of the voters. Commands proposed to the leader may be lost or committed twice. Each voter receives the committed commands in sequence after a delay, and again after a restart. Committed commands are never lost, because a majority has them on disk. */
 final class ForcedLogModel {
-  private static final long LOOK_MICROS = 20 * Timeline.MILLI;
-  private static final long ELECTION_MICROS = 600 * Timeline.MILLI;
-  private static final long GRACE_MICROS = Timeline.SECOND;
-  private static final long PROPOSAL_MICROS = 1500 * Timeline.MILLI;
-  private static final long COMMIT_MICROS = 12 * Timeline.MILLI;
+  private static final long LOOK_MICROS = 20 * VirtualTimeScheduler.MILLI;
+  private static final long ELECTION_MICROS = 600 * VirtualTimeScheduler.MILLI;
+  private static final long GRACE_MICROS = VirtualTimeScheduler.SECOND;
+  private static final long PROPOSAL_MICROS = 1500 * VirtualTimeScheduler.MILLI;
+  private static final long COMMIT_MICROS = 12 * VirtualTimeScheduler.MILLI;
 
   private final World world;
-  private final Timeline timeline;
-  private final Dice dice;
+  private final VirtualTimeScheduler timeline;
+  private final SeededRandom random;
   private final List<Input.Committed> committed = new ArrayList<>();
   private final TreeMap<String, Follower> followers = new TreeMap<>();
   private List<Member> members = List.of();
@@ -40,10 +40,10 @@ final class ForcedLogModel {
     private long lostAtMicros;
   }
 
-  ForcedLogModel(World world, Dice dice) {
+  ForcedLogModel(World world, SeededRandom random) {
     this.world = world;
     this.timeline = world.timeline();
-    this.dice = dice;
+    this.random = random;
     timeline.after(LOOK_MICROS, this::look);
   }
 
@@ -52,7 +52,7 @@ final class ForcedLogModel {
     Follower follower = new Follower();
     follower.lostAtMicros = timeline.nowMicros();
     while (follower.next < committed.size()
-        && committed.get(follower.next).index() <= executedIndex - dice.between(0, 3)) {
+        && committed.get(follower.next).index() <= executedIndex - random.between(0, 3)) {
       follower.next++;
     }
     followers.put(name, follower);
@@ -78,7 +78,7 @@ final class ForcedLogModel {
   void depose() {
     leader = null;
     electionAtMicros =
-        timeline.nowMicros() + dice.between(ELECTION_MICROS / 2, 2 * ELECTION_MICROS);
+        timeline.nowMicros() + random.between(ELECTION_MICROS / 2, 2 * ELECTION_MICROS);
   }
 
   void propose(String from, ForcedCommand command) {
@@ -88,8 +88,8 @@ final class ForcedLogModel {
   private void propose(String from, ForcedCommand command, long untilMicros) {
     if (leader != null && reaches(from, leader)) {
       String to = leader;
-      long delay = from.equals(to) ? 0 : dice.between(100, 2 * Timeline.MILLI);
-      timeline.after(delay + dice.around(COMMIT_MICROS), () -> commit(to, command));
+      long delay = from.equals(to) ? 0 : random.between(100, 2 * VirtualTimeScheduler.MILLI);
+      timeline.after(delay + random.around(COMMIT_MICROS), () -> commit(to, command));
     } else if (timeline.nowMicros() < untilMicros) {
       timeline.after(LOOK_MICROS, () -> propose(from, command, untilMicros));
     }
@@ -98,9 +98,9 @@ final class ForcedLogModel {
   private void commit(String at, ForcedCommand command) {
     boolean isStillLeader = at.equals(leader) && reachesMajority(at);
     // A former leader may have reached a majority with the command before it lost the lead.
-    if (isStillLeader ? isHealed || !dice.chance(0.02) : dice.chance(0.3)) {
-      for (int times = dice.chance(0.05) ? 2 : 1; times > 0; times--) {
-        lastIndex += 1 + (dice.chance(0.2) ? dice.between(1, 3) : 0);
+    if (isStillLeader ? isHealed || !random.chance(0.02) : random.chance(0.3)) {
+      for (int times = random.chance(0.05) ? 2 : 1; times > 0; times--) {
+        lastIndex += 1 + (random.chance(0.2) ? random.between(1, 3) : 0);
         committed.add(new Input.Committed(lastIndex, command));
         world.note("order", "has at " + lastIndex, command);
       }
@@ -116,7 +116,7 @@ final class ForcedLogModel {
       List<String> able =
           voters().stream().filter(this::isUp).filter(this::reachesMajority).toList();
       if (!able.isEmpty()) {
-        leader = dice.pick(able);
+        leader = random.pick(able);
         world.note(leader, "leads", "");
       }
     }
@@ -137,8 +137,8 @@ final class ForcedLogModel {
       follower.hasMajority = isLed;
       world.replica(name).receive(new Input.Majority(isLed));
     }
-    if (isLed && !dice.chance(0.2)) {
-      for (int left = dice.between(1, 8); left > 0 && follower.next < committed.size(); left--) {
+    if (isLed && !random.chance(0.2)) {
+      for (int left = random.between(1, 8); left > 0 && follower.next < committed.size(); left--) {
         world.replica(name).receive(committed.get(follower.next++));
       }
     }

@@ -17,7 +17,7 @@ import java.util.function.LongFunction;
  */
 public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
   private static final int TICKS_AT_ONCE_MAX = 20;
-  private static final long CLIENT_MICROS_MAX = 2 * Timeline.MILLI;
+  private static final long CLIENT_MICROS_MAX = 2 * VirtualTimeScheduler.MILLI;
 
   /** How a client's call ended. */
   public sealed interface Outcome {
@@ -44,15 +44,15 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
   private FrontEnd core;
   private long lastCall;
 
-  FrontEndMachine(String name, World world, Dice dice) {
-    super(name, world, dice, TICKS_AT_ONCE_MAX);
+  FrontEndMachine(String name, World world, SeededRandom random) {
+    super(name, world, random, TICKS_AT_ONCE_MAX);
     this.settings = world.settings().frontEnd();
   }
 
   /** Makes a client's call. Runs {@code whenDone} once, unless the front end hangs for ever. */
   public void call(LongFunction<FrontEndInput> input, Consumer<Outcome> whenDone) {
     timeline.after(
-        dice.between(100, CLIENT_MICROS_MAX),
+        random.between(100, CLIENT_MICROS_MAX),
         () -> {
           if (isRunning()) {
             receive(new Arrival(input, whenDone));
@@ -151,6 +151,6 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
   }
 
   private void answer(Consumer<Outcome> caller, Outcome outcome) {
-    timeline.after(dice.between(100, CLIENT_MICROS_MAX), () -> caller.accept(outcome));
+    timeline.after(random.between(100, CLIENT_MICROS_MAX), () -> caller.accept(outcome));
   }
 }

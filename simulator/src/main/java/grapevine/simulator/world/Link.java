@@ -2,17 +2,17 @@ package grapevine.simulator.world;
 
 /** A simulated connection that one machine opens to a different machine, and reopens whenever it is lost (rule R19). Its state is the opening side's view. That view may be out of date, because a network cut drops messages without closing the connection. */
 final class Link {
-  private static final long REFUSED_MICROS_MAX = 3 * Timeline.MILLI;
-  private static final long SILENCE_MICROS_MIN = Timeline.SECOND;
-  private static final long SILENCE_MICROS_MAX = 3 * Timeline.SECOND;
+  private static final long REFUSED_MICROS_MAX = 3 * VirtualTimeScheduler.MILLI;
+  private static final long SILENCE_MICROS_MIN = VirtualTimeScheduler.SECOND;
+  private static final long SILENCE_MICROS_MAX = 3 * VirtualTimeScheduler.SECOND;
 
   /** The longest time until the next attempt after a link was lost or could not be opened. */
-  static final long REDIAL_MICROS_MAX = 400 * Timeline.MILLI;
+  static final long REDIAL_MICROS_MAX = 400 * VirtualTimeScheduler.MILLI;
 
   private final Machine<?> from;
   private final Machine<?> to;
   private final Network network;
-  private final Dice dice;
+  private final SeededRandom random;
   private int connection;
   private boolean isUp;
   private boolean isDialling;
@@ -20,11 +20,11 @@ final class Link {
   private int fromEpoch;
   private int toEpoch;
 
-  Link(Machine<?> from, Machine<?> to, Network network, Dice dice) {
+  Link(Machine<?> from, Machine<?> to, Network network, SeededRandom random) {
     this.from = from;
     this.to = to;
     this.network = network;
-    this.dice = dice;
+    this.random = random;
   }
 
   boolean joins(Machine<?> machine) {
@@ -62,17 +62,17 @@ final class Link {
   void dial() {
     isUp = false;
     isDialling = false;
-    redial(dice.between(0, 20 * Timeline.MILLI));
+    redial(random.between(0, 20 * VirtualTimeScheduler.MILLI));
   }
 
   /** The other machine resets the connection, so the opening side notices the loss at once. */
   void refused() {
-    from.timeline.after(dice.between(100, REFUSED_MICROS_MAX), this::look);
+    from.timeline.after(random.between(100, REFUSED_MICROS_MAX), this::look);
   }
 
   /** No more messages arrive, so the opening side notices the loss only by timeout. */
   void silent() {
-    from.timeline.after(dice.between(SILENCE_MICROS_MIN, SILENCE_MICROS_MAX), this::look);
+    from.timeline.after(random.between(SILENCE_MICROS_MIN, SILENCE_MICROS_MAX), this::look);
   }
 
   /** Breaks the connection, although both machines and the network work. */
@@ -100,7 +100,7 @@ final class Link {
   private void lose() {
     isUp = false;
     from.link(to.name, false);
-    redial(dice.between(5 * Timeline.MILLI, REDIAL_MICROS_MAX));
+    redial(random.between(5 * VirtualTimeScheduler.MILLI, REDIAL_MICROS_MAX));
   }
 
   private void redial(long delayMicros) {
@@ -122,7 +122,7 @@ final class Link {
       toEpoch = to.epoch();
       from.link(to.name, true);
     } else {
-      redial(dice.between(REDIAL_MICROS_MAX / 4, REDIAL_MICROS_MAX));
+      redial(random.between(REDIAL_MICROS_MAX / 4, REDIAL_MICROS_MAX));
     }
   }
 

@@ -9,7 +9,7 @@ import grapevine.simulator.check.Probe;
  * can reach, and which of them it would call.
  */
 public record LinkObserver(World world) {
-  private static final long LOOK_MICROS = 100 * Timeline.MILLI;
+  private static final long LOOK_MICROS = 100 * VirtualTimeScheduler.MILLI;
 
   public void begin() {
     world.after(LOOK_MICROS, this::look);

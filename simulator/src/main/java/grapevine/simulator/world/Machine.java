@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 
 /** A simulated machine with one process, which handles its inputs in batches like the real event loops. The process may be slow, paused (its inputs then wait), killed and restarted. Every start begins a new epoch, and drops all events that were scheduled in the old epoch. */
 public abstract class Machine<I> {
-  static final long TICK_MICROS = 10 * Timeline.MILLI;
+  static final long TICK_MICROS = 10 * VirtualTimeScheduler.MILLI;
 
   final String name;
   final World world;
-  final Timeline timeline;
-  final Dice dice;
+  final VirtualTimeScheduler timeline;
+  final SeededRandom random;
   private final ArrayDeque<I> inbox = new ArrayDeque<>();
   private final int ticksAtOnceMax;
   private long tickMicros;
@@ -20,11 +20,11 @@ public abstract class Machine<I> {
   private boolean isBusy;
   private long slowMicros;
 
-  Machine(String name, World world, Dice dice, int ticksAtOnceMax) {
+  Machine(String name, World world, SeededRandom random, int ticksAtOnceMax) {
     this.name = name;
     this.world = world;
     this.timeline = world.timeline();
-    this.dice = dice;
+    this.random = random;
     this.ticksAtOnceMax = ticksAtOnceMax;
   }
 
@@ -54,11 +54,11 @@ public abstract class Machine<I> {
     isBusy = false;
     dueTicks = 0;
     // Clocks of different machines do not run at exactly the same speed.
-    tickMicros = TICK_MICROS + dice.between(-TICK_MICROS / 100, TICK_MICROS / 100);
+    tickMicros = TICK_MICROS + random.between(-TICK_MICROS / 100, TICK_MICROS / 100);
     note("starts", "");
     onStart();
     if (isRunning) {
-      during(dice.between(0, tickMicros), this::tick);
+      during(random.between(0, tickMicros), this::tick);
     }
   }
 
@@ -149,7 +149,7 @@ public abstract class Machine<I> {
   final void poke() {
     if (isRunning && !isBusy && pauses == 0 && (dueTicks > 0 || !inbox.isEmpty())) {
       isBusy = true;
-      during(dice.between(5, 60) + slowMicros, this::begin);
+      during(random.between(5, 60) + slowMicros, this::begin);
     }
   }
 

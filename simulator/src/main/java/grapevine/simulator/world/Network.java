@@ -8,15 +8,15 @@ import java.util.function.BiPredicate;
 /** Carries messages between simulated machines. It can drop, duplicate, delay and reorder messages, and cut a connection in either direction. A cut also drops the messages that are already in flight. */
 public final class Network {
   /** The longest time after which an old message may be repeated. */
-  public static final long REPLAYED_MICROS_MAX = 5 * Timeline.SECOND;
+  public static final long REPLAYED_MICROS_MAX = 5 * VirtualTimeScheduler.SECOND;
 
   private static final int REMEMBERED_MAX = 64;
 
-  private final Timeline timeline;
+  private final VirtualTimeScheduler timeline;
   private final Trace trace;
-  private final Dice delays;
-  private final Dice losses;
-  private final Dice repeats;
+  private final SeededRandom delays;
+  private final SeededRandom losses;
+  private final SeededRandom repeats;
   private final TreeMap<String, TreeMap<String, Direction>> directions = new TreeMap<>();
   private final List<Sent> remembered = new ArrayList<>();
   private long sent;
@@ -50,12 +50,12 @@ public final class Network {
     private long lastArrivalMicros;
   }
 
-  public Network(Timeline timeline, Trace trace, Dice dice) {
+  public Network(VirtualTimeScheduler timeline, Trace trace, SeededRandom random) {
     this.timeline = timeline;
     this.trace = trace;
-    this.delays = dice.fork("delay");
-    this.losses = dice.fork("loss");
-    this.repeats = dice.fork("repeat");
+    this.delays = random.fork("delay");
+    this.losses = random.fork("loss");
+    this.repeats = random.fork("repeat");
   }
 
   public void quality(Quality now) {
@@ -103,9 +103,9 @@ public final class Network {
   }
 
   /** Delivers an old message again, if there is one. */
-  public void replay(Dice dice) {
+  public void replay(SeededRandom random) {
     if (!remembered.isEmpty()) {
-      Sent sending = dice.pick(remembered);
+      Sent sending = random.pick(remembered);
       Message old = sending.message;
       trace.note(timeline.nowMicros(), old.from, "says again to " + old.to, old.body);
       deliverAfter(0, sending.number, old);
@@ -114,7 +114,7 @@ public final class Network {
 
   private void remember(long number, Message message) {
     if (repeats.chance(quality.replayed)) {
-      deliverAfter(repeats.between(Timeline.SECOND / 2, REPLAYED_MICROS_MAX), number, message);
+      deliverAfter(repeats.between(VirtualTimeScheduler.SECOND / 2, REPLAYED_MICROS_MAX), number, message);
     }
     if (remembered.size() < REMEMBERED_MAX) {
       remembered.add(new Sent(number, message));
@@ -127,7 +127,7 @@ public final class Network {
     Direction direction = direction(message.from, message.to);
     long delay = 50 + delays.around(quality.delayMicros) + direction.slowMicros;
     if (delays.chance(quality.overtaken)) {
-      return delay + delays.between(0, 80 * Timeline.MILLI);
+      return delay + delays.between(0, 80 * VirtualTimeScheduler.MILLI);
     }
     // Messages arrive in sequence, as over one connection.
     long arrival = Math.max(timeline.nowMicros() + delay, direction.lastArrivalMicros);

@@ -22,7 +22,7 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Update;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Probe;
-import grapevine.simulator.check.QuietTicks;
+import grapevine.simulator.check.IdleTicksChecker;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.OpenDisk;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private static final int BATCH_MAX = 1024;
   private static final int ROOM_LOOK_TICKS = 25;
   private static final int OWN_TICKS = 500;
-  private static final long REPORT_MICROS = 200 * Timeline.MILLI;
+  private static final long REPORT_MICROS = 200 * VirtualTimeScheduler.MILLI;
 
   /** The origin is where a call came from; null for other inputs. */
   record Arrival(Input input, PendingCalls.Origin origin) {}
@@ -63,11 +63,11 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private boolean isWaitingForRoom;
   // Who waits for the replies to its own calls, by their numbers.
   private final Map<Long, Consumer<ReplicaReply>> ownCalls = new TreeMap<>();
-  private final Backlog backlog = new Backlog();
+  private final InputBacklog backlog = new InputBacklog();
   private final ResubmittedUpdates resubmitted = new ResubmittedUpdates();
 
-  ReplicaMachine(String name, Disk disk, World world, Dice dice) {
-    super(name, world, dice, TICKS_AT_ONCE_MAX);
+  ReplicaMachine(String name, Disk disk, World world, SeededRandom random) {
+    super(name, world, random, TICKS_AT_ONCE_MAX);
     this.disk = disk;
     this.settings = world.settings().replica(name);
     this.probe = world.probe;
@@ -183,7 +183,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     me = openDisk.recovered().me();
     probe.opened(me, openDisk.recovered());
     probe.shows(me, openDisk.lists());
-    WatchedDisk watched = new WatchedDisk(me, openDisk, probe, crashPoint);
+    InstrumentedDisk watched = new InstrumentedDisk(me, openDisk, probe, crashPoint);
     core =
         new ReplicaManager(
             settings, openDisk.recovered(), watched.value(), openDisk.executedOperations());
@@ -194,7 +194,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
           collect(core.start());
           endBatch();
         });
-    during(dice.between(0, REPORT_MICROS), this::reportAgain);
+    during(random.between(0, REPORT_MICROS), this::reportAgain);
     world.forcedLog.started(name, openDisk.recovered().replica().forcedIndex());
   }
 
@@ -296,7 +296,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
       note("receives", input);
     }
     probe.receives(me, input);
-    collect(QuietTicks.step(core, input));
+    collect(IdleTicksChecker.step(core, input));
   }
 
   private void collect(List<Effect> effects) {
@@ -316,7 +316,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   /** Commits after the time that a sync takes, if there is something to write. Inputs wait. */
   private void endBatch() {
     if (openDisk.journal().hasWork()) {
-      during(dice.between(20, 400) + syncMicros, () -> guarded(this::commit));
+      during(random.between(20, 400) + syncMicros, () -> guarded(this::commit));
     } else {
       commit();
     }
@@ -324,7 +324,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
 
   private void commit() {
     boolean isFailing = isSyncToFail && openDisk.journal().hasWork();
-    if (isFailing && dice.chance(0.5)) {
+    if (isFailing && random.chance(0.5)) {
       throw new CrashPoint.Struck("by a failed sync");
     }
     List<Effect> effects;
@@ -400,7 +400,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
 
   // Another thread answers, from a snapshot that may be newer by then.
   private void answerSoon(Effect.Answer answer) {
-    during(dice.between(30, 500), () -> guarded(() -> answer(answer)));
+    during(random.between(30, 500), () -> guarded(() -> answer(answer)));
   }
 
   private void answer(Effect.Answer answer) {

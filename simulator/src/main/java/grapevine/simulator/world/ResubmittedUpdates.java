@@ -8,7 +8,7 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.Update;
-import grapevine.simulator.disk.OpenLists;
+import grapevine.simulator.disk.OpenOrderListReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ResubmittedUpdates {
     return call != 0 && number == call;
   }
 
-  Input next(long number, OpenLists lists) {
+  Input next(long number, OpenOrderListReader lists) {
     Update update = lists.read(state -> forgotten.toResubmit(left.element(), state));
     call = number;
     return new Input.Call(new ReplicaCall.UpdateCall(call, update, DEADLINE_TICKS));

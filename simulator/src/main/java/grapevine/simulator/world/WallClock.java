@@ -9,7 +9,7 @@ public final class WallClock {
 
   private final int speed;
   private final Map<String, Long> errors = new TreeMap<>();
-  private Timeline timeline = new Timeline();
+  private VirtualTimeScheduler timeline = new VirtualTimeScheduler();
   private long beganAtMillis = FIRST_MILLIS;
   private long aheadMillisMax;
 
@@ -21,14 +21,14 @@ public final class WallClock {
   }
 
   /** Goes on from the present time with a timeline that has not begun. */
-  public void follow(Timeline next) {
+  public void follow(VirtualTimeScheduler next) {
     beganAtMillis = nowMillis();
     timeline = next;
   }
 
   /** The true time. */
   public long nowMillis() {
-    return beganAtMillis + timeline.nowMicros() * speed / Timeline.MILLI;
+    return beganAtMillis + timeline.nowMicros() * speed / VirtualTimeScheduler.MILLI;
   }
 
   public long nowMillisAt(String machine) {
@@ -42,12 +42,12 @@ public final class WallClock {
 
   /** How long so many milliseconds of this clock take on the timeline. */
   public long microsOf(long millis) {
-    return millis * Timeline.MILLI / speed;
+    return millis * VirtualTimeScheduler.MILLI / speed;
   }
 
   /** The reverse of {@link #microsOf}. */
   long millisOf(long micros) {
-    return micros * speed / Timeline.MILLI;
+    return micros * speed / VirtualTimeScheduler.MILLI;
   }
 
   public void jump(long millis) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A whole cluster in virtual time: replica managers, front ends, their links, and the network between them. Not thread-safe. The same settings, disks and seed always produce the same run. */
 public final class World implements AutoCloseable {
-  private final Timeline timeline = new Timeline();
+  private final VirtualTimeScheduler timeline = new VirtualTimeScheduler();
   private final Trace trace;
   private final Network network;
   private final WorldSettings settings;
@@ -26,12 +26,12 @@ public final class World implements AutoCloseable {
   private final TreeMap<String, FrontEndMachine> frontEnds = new TreeMap<>();
   private final TreeMap<String, TreeMap<String, Link>> linksFrom = new TreeMap<>();
   private final List<Link> links = new ArrayList<>();
-  private final Dice deaths;
+  private final SeededRandom deaths;
   final Probe probe;
-  private final Dice dice;
+  private final SeededRandom random;
   final Transport transport;
   final ForcedLogModel forcedLog;
-  private final Operator operator;
+  private final MembershipChanger operator;
   private Consumer<String> deathListener = name -> {};
 
   /**
@@ -42,22 +42,22 @@ public final class World implements AutoCloseable {
       Function<MemberId, Disk> newDisk,
       Probe probe,
       Trace trace,
-      Dice dice) {
+      SeededRandom random) {
     this.settings = settings;
     this.trace = trace;
-    this.network = new Network(timeline, trace, dice.fork("network"));
-    this.deaths = dice.fork("deaths");
+    this.network = new Network(timeline, trace, random.fork("network"));
+    this.deaths = random.fork("deaths");
     this.probe = probe;
-    this.dice = dice;
+    this.random = random;
     this.transport = new Transport(this);
-    this.forcedLog = new ForcedLogModel(this, dice.fork("order"));
-    this.operator = new Operator(this, dice.fork("operator"));
+    this.forcedLog = new ForcedLogModel(this, random.fork("order"));
+    this.operator = new MembershipChanger(this, random.fork("operator"));
     long incarnation = 1;
     for (String name : settings.replicaNames()) {
       addReplica(name, newDisk.apply(new MemberId(name, incarnation++)));
     }
     for (String name : settings.frontEndNames()) {
-      frontEnds.put(name, new FrontEndMachine(name, this, dice.fork(name)));
+      frontEnds.put(name, new FrontEndMachine(name, this, random.fork(name)));
     }
     for (Machine<?> from : machines()) {
       for (ReplicaMachine to : replicas.values()) {
@@ -68,12 +68,12 @@ public final class World implements AutoCloseable {
 
   private void addReplica(String name, Disk disk) {
     disks.put(name, disk);
-    replicas.put(name, new ReplicaMachine(name, disk, this, dice.fork(name)));
+    replicas.put(name, new ReplicaMachine(name, disk, this, random.fork(name)));
   }
 
   private void addLink(Machine<?> from, Machine<?> to) {
     if (from != to) {
-      Link link = new Link(from, to, network, dice.fork(from.name + ">" + to.name));
+      Link link = new Link(from, to, network, random.fork(from.name + ">" + to.name));
       links.add(link);
       linksFrom.computeIfAbsent(from.name, name -> new TreeMap<>()).put(to.name, link);
     }
@@ -110,11 +110,11 @@ public final class World implements AutoCloseable {
     links.stream().filter(link -> link.joins(machine) && !link.isFrom(machine)).forEach(Link::dial);
   }
 
-  public Operator operator() {
+  public MembershipChanger operator() {
     return operator;
   }
 
-  public Timeline timeline() {
+  public VirtualTimeScheduler timeline() {
     return timeline;
   }
 

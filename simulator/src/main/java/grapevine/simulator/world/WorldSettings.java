@@ -32,16 +32,16 @@ public record WorldSettings(
    * Draws the settings of a seed. Most worlds have three replica managers; some have limits so
    * small that they are reached at once.
    */
-  public static WorldSettings draw(Dice dice) {
+  public static WorldSettings draw(SeededRandom random) {
     return new WorldSettings(
-        dice.pick(List.of(3, 3, 3, 3, 4, 5, 2)),
-        dice.between(2, 3),
-        dice.pick(List.of(2, 2, 2, 2, 3, 1)),
-        dice.pick(List.of(4096, 4096, 8, 2)),
-        dice.pick(List.of(1024, 1024, 5, 2)),
-        dice.pick(List.of(4096, 4096, 4096, 2)),
-        dice.chance(0.5),
-        dice.chance(0.3));
+        random.pick(List.of(3, 3, 3, 3, 4, 5, 2)),
+        random.between(2, 3),
+        random.pick(List.of(2, 2, 2, 2, 3, 1)),
+        random.pick(List.of(4096, 4096, 8, 2)),
+        random.pick(List.of(1024, 1024, 5, 2)),
+        random.pick(List.of(4096, 4096, 4096, 2)),
+        random.chance(0.5),
+        random.chance(0.3));
   }
 
   List<String> replicaNames() {

@@ -244,6 +244,6 @@ final class ReplicaScript {
   /** A checker that asks who the members are, with what tells it. */
   static Probe withFounders(int founders, Function<KnownMembers, Probe> checker) {
     KnownMembers members = new KnownMembers(founders);
-    return new Probes(List.of(members, checker.apply(members)));
+    return new CompositeProbe(List.of(members, checker.apply(members)));
   }
 }

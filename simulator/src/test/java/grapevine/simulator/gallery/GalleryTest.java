@@ -20,12 +20,12 @@ class GalleryTest {
 
   @TempDir private static Path folder;
   private static String protocol;
-  private static List<Rule> rules;
+  private static List<ProtocolRule> rules;
 
   @BeforeAll
   static void build() throws IOException {
     protocol = Files.readString(PROTOCOL);
-    rules = Rule.allOf(protocol);
+    rules = ProtocolRule.allOf(protocol);
     Gallery.main(new String[] {PROTOCOL.toString(), folder.toString()});
   }
 
@@ -43,8 +43,8 @@ class GalleryTest {
 
   @Test
   void the_index_links_to_a_page_with_a_diagram_for_each_rule() {
-    for (Rule rule : rules) {
-      String page = Rule.fileOf(rule.name());
+    for (ProtocolRule rule : rules) {
+      String page = ProtocolRule.fileOf(rule.name());
       assertThat(folder.resolve("index.html")).content().contains("href=\"" + page + "\"");
       assertThat(folder.resolve(page)).content().contains("\"steps\":[\n{");
     }

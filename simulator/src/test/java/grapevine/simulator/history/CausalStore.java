@@ -148,7 +148,7 @@ final class CausalStore {
     private final int number;
     private boolean isExecuted;
     private boolean isRefused;
-    private List<SeenOrder> seen = List.of();
+    private List<ObservedOrder> seen = List.of();
     private int[] shown = new int[REPLICAS];
     private int[] made = new int[REPLICAS];
 
@@ -244,7 +244,7 @@ final class CausalStore {
       if (result == Result.OK && bug != Bug.OWN_WRITES_LEAVE_THE_TOKEN) {
         token = merged(token, call.made);
       }
-      List<SeenOrder> seen = result == Result.OK ? call.seen : List.of();
+      List<ObservedOrder> seen = result == Result.OK ? call.seen : List.of();
       history.accept(new Completed(name, position, result, seen));
       call = null;
     }
@@ -296,12 +296,12 @@ final class CausalStore {
       return true;
     }
 
-    List<SeenOrder> show(List<String> asked) {
+    List<ObservedOrder> show(List<String> asked) {
       return asked.stream().map(this::show).filter(order -> !order.writes().isEmpty()).toList();
     }
 
     /** Returns an order without writes if the replica does not have it. */
-    private SeenOrder show(String order) {
+    private ObservedOrder show(String order) {
       List<Update> parts = updates.stream().filter(part -> part.order.equals(order)).toList();
       OrderStatus status = OrderStatus.PLACED;
       boolean isPlaced = false;
@@ -310,7 +310,7 @@ final class CausalStore {
         isPlaced |= part.status == OrderStatus.PLACED;
       }
       List<String> ids = parts.stream().map(Update::id).sorted().toList();
-      return new SeenOrder(order, status, bodyOf(order), isPlaced ? ids : List.of());
+      return new ObservedOrder(order, status, bodyOf(order), isPlaced ? ids : List.of());
     }
   }
 

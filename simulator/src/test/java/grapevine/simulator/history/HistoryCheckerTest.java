@@ -263,7 +263,7 @@ class HistoryCheckerTest {
   @Test
   void an_order_with_another_body_than_it_was_placed_with_is_caught() {
     script.places("anna", "w1", "x");
-    SeenOrder cheaper = new SeenOrder("x", PLACED, "another price", List.of("w1"));
+    ObservedOrder cheaper = new ObservedOrder("x", PLACED, "another price", List.of("w1"));
     assertBroken("wrong-body", () -> script.reads("ben", X, cheaper));
   }
 

@@ -15,12 +15,12 @@ final class HistoryScript {
   private final HistoryChecker checker = new HistoryChecker();
   private final TreeMap<String, Integer> positions = new TreeMap<>();
 
-  static SeenOrder seen(String order, OrderStatus status, String... writes) {
-    return new SeenOrder(order, status, bodyOf(order), List.of(writes));
+  static ObservedOrder seen(String order, OrderStatus status, String... writes) {
+    return new ObservedOrder(order, status, bodyOf(order), List.of(writes));
   }
 
   /** An order that has not changed since it was placed. */
-  static SeenOrder placed(String order, String write) {
+  static ObservedOrder placed(String order, String write) {
     return seen(order, OrderStatus.PLACED, write);
   }
 
@@ -29,7 +29,7 @@ final class HistoryScript {
   }
 
   HistoryScript moves(
-      String session, String write, String order, OrderStatus status, SeenOrder... before) {
+      String session, String write, String order, OrderStatus status, ObservedOrder... before) {
     return writes(session, write, order, status, Result.OK, before);
   }
 
@@ -39,11 +39,11 @@ final class HistoryScript {
       String order,
       OrderStatus status,
       Result result,
-      SeenOrder... before) {
+      ObservedOrder... before) {
     return ends(session, begins(session, write, order, status), result, before);
   }
 
-  HistoryScript reads(String session, List<String> orders, SeenOrder... seen) {
+  HistoryScript reads(String session, List<String> orders, ObservedOrder... seen) {
     return ends(session, beginsToRead(session, orders), Result.OK, seen);
   }
 
@@ -60,7 +60,7 @@ final class HistoryScript {
     return position;
   }
 
-  HistoryScript ends(String session, int position, Result result, SeenOrder... seen) {
+  HistoryScript ends(String session, int position, Result result, ObservedOrder... seen) {
     checker.add(new Completed(session, position, result, List.of(seen)));
     return this;
   }
@@ -70,7 +70,7 @@ final class HistoryScript {
     return this;
   }
 
-  HistoryScript holdsAtTheEnd(String replica, SeenOrder... orders) {
+  HistoryScript holdsAtTheEnd(String replica, ObservedOrder... orders) {
     checker.add(new AtTheEnd(replica, List.of(orders)));
     return this;
   }

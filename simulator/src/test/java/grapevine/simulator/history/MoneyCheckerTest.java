@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The checks that hold at all times. Mutants show that those at rest find their bugs. */
 class MoneyCheckerTest {
-  private final Purchase purchase = new Purchase("order", "ann");
+  private final ObservedPurchase purchase = new ObservedPurchase("order", "ann");
 
   MoneyCheckerTest() {
     purchase.offered(800);

@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NetworkTest {
-  private final Timeline timeline = new Timeline();
-  private final Network network = new Network(timeline, Trace.OFF, new Dice(3));
+  private final VirtualTimeScheduler timeline = new VirtualTimeScheduler();
+  private final Network network = new Network(timeline, Trace.OFF, new SeededRandom(3));
   private final List<Integer> arrived = new ArrayList<>();
 
   private void send(int number, boolean mayRepeat) {
@@ -19,7 +19,7 @@ class NetworkTest {
     for (int i = 0; i < 200; i++) {
       send(i, mayRepeat);
     }
-    timeline.runUntil(20 * Timeline.SECOND);
+    timeline.runUntil(20 * VirtualTimeScheduler.SECOND);
   }
 
   private static Network.Quality bad(double lost, double repeated, double overtaken, double late) {
@@ -51,8 +51,8 @@ class NetworkTest {
   void a_call_arrives_at_most_once() {
     network.quality(bad(0, 0.3, 0, 0.3));
     sendMany(false);
-    network.replay(new Dice(1));
-    timeline.runUntil(30 * Timeline.SECOND);
+    network.replay(new SeededRandom(1));
+    timeline.runUntil(30 * VirtualTimeScheduler.SECOND);
     assertThat(arrived).hasSize(200);
   }
 
@@ -70,7 +70,7 @@ class NetworkTest {
     network.cut("a", "b");
     send(2, true);
     network.send(new Network.Message("b", "a", 3, true, () -> arrived.add(3)));
-    timeline.runUntil(Timeline.SECOND);
+    timeline.runUntil(VirtualTimeScheduler.SECOND);
     assertThat(arrived).containsExactly(3);
   }
 
@@ -87,9 +87,9 @@ class NetworkTest {
   @Test
   void an_old_message_can_be_delivered_again() {
     send(1, true);
-    timeline.runUntil(Timeline.SECOND);
-    network.replay(new Dice(1));
-    timeline.runUntil(2 * Timeline.SECOND);
+    timeline.runUntil(VirtualTimeScheduler.SECOND);
+    network.replay(new SeededRandom(1));
+    timeline.runUntil(2 * VirtualTimeScheduler.SECOND);
     assertThat(arrived).containsExactly(1, 1);
   }
 }

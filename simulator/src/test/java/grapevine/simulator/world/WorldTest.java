@@ -3,8 +3,8 @@ package grapevine.simulator.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.protocol.ReplicaStatus;
-import grapevine.simulator.check.Probes;
-import grapevine.simulator.client.SteadyClient;
+import grapevine.simulator.check.CompositeProbe;
+import grapevine.simulator.client.NonRetryingClient;
 import grapevine.simulator.disk.MemoryDisk;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,26 +18,26 @@ class WorldTest {
       new World(
           WorldSettings.of(3),
           MemoryDisk::new,
-          Probes.all(3, 1),
+          CompositeProbe.all(3, 1),
           (micros, who, verb, what) -> trace.add(who + " " + verb + " " + what),
-          new Dice(1));
-  private final List<SteadyClient.Call> calls = new ArrayList<>();
+          new SeededRandom(1));
+  private final List<NonRetryingClient.Call> calls = new ArrayList<>();
 
   @AfterEach
   void close() {
     world.close();
   }
 
-  private SteadyClient startWithAClient() {
+  private NonRetryingClient startWithAClient() {
     world.machineNames().forEach(world::start);
-    SteadyClient client = new SteadyClient("c1", world, new Dice(2), calls::add);
+    NonRetryingClient client = new NonRetryingClient("c1", world, new SeededRandom(2), calls::add);
     client.begin();
     runFor(2);
     return client;
   }
 
   private void runFor(int seconds) {
-    world.timeline().runUntil(world.timeline().nowMicros() + seconds * Timeline.SECOND);
+    world.timeline().runUntil(world.timeline().nowMicros() + seconds * VirtualTimeScheduler.SECOND);
   }
 
   private long stampedBy(String replica) {
@@ -49,7 +49,7 @@ class WorldTest {
     startWithAClient();
     runFor(1);
 
-    assertThat(calls).hasSizeGreaterThan(10).allMatch(SteadyClient.Call::isAnswered);
+    assertThat(calls).hasSizeGreaterThan(10).allMatch(NonRetryingClient.Call::isAnswered);
     assertThat(stampedBy("rm1")).isPositive();
   }
 
@@ -105,7 +105,7 @@ class WorldTest {
 
   @Test
   void after_the_faults_everything_runs_and_nothing_is_cut() {
-    Faults faults = new Faults(world, EnumSet.allOf(FaultKind.class), new Dice(9));
+    FaultInjector faults = new FaultInjector(world, EnumSet.allOf(FaultKind.class), new SeededRandom(9));
     startWithAClient();
     faults.begin();
     runFor(20);
@@ -121,13 +121,13 @@ class WorldTest {
     }
     calls.clear();
     runFor(2);
-    assertThat(calls).isNotEmpty().allMatch(SteadyClient.Call::isAnswered);
+    assertThat(calls).isNotEmpty().allMatch(NonRetryingClient.Call::isAnswered);
   }
 
   /** Otherwise a measurement would leave out the slowest calls. */
   @Test
   void an_unanswered_call_counts_with_the_time_it_has_taken() {
-    SteadyClient client = startWithAClient();
+    NonRetryingClient client = startWithAClient();
     world.frontEnds().forEach(frontEnd -> world.pause(frontEnd.name));
     runFor(4);
 
@@ -135,7 +135,7 @@ class WorldTest {
         .hasValueSatisfying(
             call -> {
               assertThat(call.isAnswered()).isFalse();
-              assertThat(call.micros()).isGreaterThan(3 * Timeline.SECOND);
+              assertThat(call.micros()).isGreaterThan(3 * VirtualTimeScheduler.SECOND);
             });
   }
 
@@ -163,7 +163,7 @@ class WorldTest {
     runFor(1);
 
     assertThat(stampedBy("rm1")).isEqualTo(before);
-    assertThat(calls).isNotEmpty().allMatch(SteadyClient.Call::isAnswered);
+    assertThat(calls).isNotEmpty().allMatch(NonRetryingClient.Call::isAnswered);
     assertThat(world.states().get("rm1").valueTimestamp().size()).isEqualTo(3);
   }
 }

@@ -1,0 +1,50 @@
+package grapevine.benchmark.evening;
+
+import java.util.Map;
+import java.util.TreeMap;
+import grapevine.benchmark.load.LatencyHistogram;
+
+/** Counts the outcomes and records the latencies of the orders in one load step. */
+final class StepStatistics {
+  final LatencyHistogram calls = new LatencyHistogram();
+  final LatencyHistogram kitchens = new LatencyHistogram();
+  final LatencyHistogram couriers = new LatencyHistogram();
+  final LatencyHistogram customers = new LatencyHistogram();
+  final LatencyHistogram pages = new LatencyHistogram();
+  final LatencyHistogram webhooks = new LatencyHistogram();
+  final LatencyHistogram late = new LatencyHistogram();
+  final Map<String, Integer> failures = new TreeMap<>();
+  final Map<String, Integer> refusals = new TreeMap<>();
+  int orders;
+  int online;
+  int webhooksDue;
+  int webhooksAwaited;
+  int done;
+  int running;
+  long streamsOpen;
+
+  void failed(String why) {
+    failures.merge(why, 1, Integer::sum);
+  }
+
+  void refused(String why) {
+    refusals.merge(why, 1, Integer::sum);
+  }
+
+  /**
+   * The share of orders that were delivered, of calls under 0.5 s and of orders seen within 1 s.
+   * With payments, also of payment pages within 2 s and of webhooks within 5 s.
+   */
+  boolean holds() {
+    return orders > 0
+        && isNearlyAll(done, orders)
+        && isNearlyAll(calls.countUnder(500), calls.count())
+        && isNearlyAll(kitchens.countUnder(1000), orders)
+        && isNearlyAll(pages.countUnder(2000), online)
+        && isNearlyAll(webhooks.countUnder(5000), webhooksDue);
+  }
+
+  private static boolean isNearlyAll(long count, long all) {
+    return 100 * count >= 99 * all;
+  }
+}

@@ -1,0 +1,143 @@
+package grapevine.benchmark.evening;
+
+import grapevine.benchmark.evening.SyntheticCountry.Account;
+import grapevine.benchmark.evening.SyntheticCountry.Courier;
+import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
+import grapevine.benchmark.evening.LiveOrderList.Watch;
+import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.benchmark.http.SelectorLoop;
+import grapevine.common.security.ClusterKey;
+import grapevine.common.security.GuestIdSigner;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SessionSigner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The simulated users of the benchmark, with their devices and event streams. For a release without {@code /v1/events}, they open streams of whole lists, as that release's web pages do: two per courier, with no area filter. */
+final class StreamSubscribers {
+  private static final int OFFERS_MAX = 50;
+  private static final int LIST_MAX = 1_000;
+
+  /** Kitchens first, so that they are not the ones that a limit on streams refuses. */
+  final List<EventStreamClient> standing = new ArrayList<>();
+
+  private final SelectorLoop loop;
+  private final List<FrontEndAddress> frontEnds;
+  private final Consumer<String> onRefusal;
+  private final SessionSigner sessions;
+  private final GuestIdSigner guests;
+  private final String credential;
+  private final Map<Account, UserDevice> clients = new HashMap<>();
+  private final Random random = new Random(1);
+  private boolean hasWholePages;
+
+  StreamSubscribers(SelectorLoop loop, List<FrontEndAddress> frontEnds, ClusterKey key, Consumer<String> onRefusal) {
+    this.loop = loop;
+    this.frontEnds = frontEnds;
+    this.onRefusal = onRefusal;
+    sessions = new SessionSigner(key);
+    guests = new GuestIdSigner(key);
+    credential = key.linkCredential();
+  }
+
+  void useWholePages() {
+    hasWholePages = true;
+  }
+
+  boolean hasWholePages() {
+    return hasWholePages;
+  }
+
+  /** Signs the session as a front end would, because thousands of log-ins would take minutes. */
+  UserDevice of(Account account) {
+    return clients.computeIfAbsent(
+        account,
+        first -> {
+          long now = System.currentTimeMillis();
+          String id = SyntheticCountry.hash(account.id() + now).hex();
+          long end = now + SessionSigner.LIFETIME_MILLIS;
+          Session session =
+              new Session(
+                  id, account.id(), account.name(), account.role(), account.id(), now, end, null);
+          return client("Authorization: Bearer " + sessions.sign(session));
+        });
+  }
+
+  UserDevice operator() {
+    return client("Grapevine-Credential: " + credential);
+  }
+
+  UserDevice customerOf(String order) {
+    return client("Grapevine-Guest: " + guests.sign(SyntheticCountry.guest(order)));
+  }
+
+  void addKitchen(Restaurant restaurant, LiveOrderList.Listener listener) {
+    UserDevice owner = of(restaurant.owner());
+    String path = "/v1/restaurants/" + restaurant.id() + "/orders";
+    standing.add(
+        hasWholePages
+            ? pages(owner, path, "?limit=", Query.MAX_LIMIT, listener)
+            : changes(owner, list("orders:" + restaurant.id(), path + "?limit=", listener)));
+  }
+
+  void addCourier(Courier courier, LiveOrderList.Listener ofOffers, LiveOrderList.Listener ofOwn) {
+    UserDevice client = of(courier.account());
+    if (hasWholePages) {
+      standing.add(pages(client, "/v1/deliveries", "?limit=", OFFERS_MAX, ofOffers));
+      standing.add(pages(client, "/v1/deliveries", "?mine=true&limit=", OFFERS_MAX, ofOwn));
+      return;
+    }
+    String name = "offers:" + courier.postcode() + ":" + courier.metres();
+    String path =
+        "/v1/deliveries?postcode=%s&withinMetres=%s&limit=%s"
+            .formatted(encoded(courier.postcode()), courier.metres(), OFFERS_MAX);
+    LiveOrderList offers = new LiveOrderList(new Watch(name, path, OFFERS_MAX), ofOffers);
+    standing.add(
+        changes(client, offers, list("claimed", "/v1/deliveries?mine=true&limit=", ofOwn)));
+  }
+
+  /** The customer's stream, not opened yet. */
+  EventStreamClient follower(UserDevice customer, String orderId, LiveOrderList.Listener listener) {
+    String path = "/v1/orders/" + orderId;
+    // The list has one order, and is never cut.
+    Watch watch = new Watch(hasWholePages ? null : "order:" + orderId, path, LIST_MAX);
+    LiveOrderList screen = new LiveOrderList(watch, listener);
+    return hasWholePages
+        ? new EventStreamClient(loop, customer, path + "/events", List.of(screen), onRefusal)
+        : changes(customer, screen);
+  }
+
+  static String encoded(String text) {
+    return text.replace(" ", "%20");
+  }
+
+  private UserDevice client(String identity) {
+    return new UserDevice(identity, frontEnds, random.nextInt(frontEnds.size()));
+  }
+
+  private static LiveOrderList list(String name, String pathToLimit, LiveOrderList.Listener listener) {
+    return new LiveOrderList(new Watch(name, pathToLimit + Query.MAX_LIMIT, LIST_MAX), listener);
+  }
+
+  private EventStreamClient changes(UserDevice client, LiveOrderList... screens) {
+    String path =
+        Stream.of(screens)
+            .map(screen -> "watch=" + encoded(screen.watch.name()))
+            .collect(Collectors.joining("&", "/v1/events?", ""));
+    return new EventStreamClient(loop, client, path, List.of(screens), onRefusal);
+  }
+
+  private EventStreamClient pages(
+      UserDevice client, String path, String query, int limit, LiveOrderList.Listener listener) {
+    LiveOrderList screen = new LiveOrderList(new Watch(null, path + query + limit, limit), listener);
+    return new EventStreamClient(
+        loop, client, path + "/events" + query + limit, List.of(screen), onRefusal);
+  }
+}

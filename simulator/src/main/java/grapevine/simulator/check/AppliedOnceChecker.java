@@ -1,0 +1,42 @@
+package grapevine.simulator.check;
+
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.ReplicaReport;
+
+/** Checks invariant 8: a replica manager applies each call id only once, and reconciles duplicate records only with a record that it has applied. After a crash it may apply the rolled-back updates again. */
+public final class AppliedOnceChecker extends Checker<ReplicaModel> {
+
+  public AppliedOnceChecker() {
+    super("applied-once", ReplicaModel::new);
+  }
+
+  @Override
+  public void joined(MemberId donor, MemberId replica) {
+    replicas.put(replica, of(donor).copy());
+  }
+
+  @Override
+  public void applied(MemberId replica, LogRecord record) {
+    if (!of(replica).apply(record.callId())) {
+      throw violated(replica + " applies a second time: " + record);
+    }
+  }
+
+  @Override
+  public void reconciled(MemberId replica, LogRecord record) {
+    if (!of(replica).hasApplied(record.callId())) {
+      throw violated(replica + " reconciles without a first record: " + record);
+    }
+  }
+
+  @Override
+  public void committed(MemberId replica, ReplicaReport state) {
+    of(replica).commit();
+  }
+
+  @Override
+  public void crashed(MemberId replica) {
+    of(replica).rollback();
+  }
+}

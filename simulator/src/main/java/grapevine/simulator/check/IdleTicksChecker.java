@@ -1,0 +1,23 @@
+package grapevine.simulator.check;
+
+import grapevine.protocol.Effect;
+import grapevine.protocol.Input;
+import grapevine.protocol.ReplicaManager;
+import java.util.List;
+
+/** Checks that idle ticks really have no effect. A replica manager predicts how many ticks it will be idle, and its real process sleeps for that long. The simulator runs each of these ticks instead. */
+public final class IdleTicksChecker {
+  private IdleTicksChecker() {}
+
+  public static List<Effect> step(ReplicaManager core, Input input) {
+    int quiet = input instanceof Input.Tick ? core.quietTicks() : 0;
+    List<Effect> effects = core.step(input);
+    if (quiet > 0 && (!effects.isEmpty() || core.quietTicks() < quiet - 1)) {
+      throw new InvariantViolated(
+          "quiet-ticks",
+          "%s had %s quiet ticks; after one it has %s and asks for %s"
+              .formatted(core.report().member(), quiet, core.quietTicks(), effects));
+    }
+    return effects;
+  }
+}

@@ -1,0 +1,59 @@
+package grapevine.simulator.check;
+
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.WorkListUpdater;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import grapevine.protocol.MemberId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Checks invariant 30 for a replica manager's in-memory order cache: each cached order equals the order rebuilt from its committed rows. */
+final class OrderCacheChecker {
+  /** The call ids of the facts of every order that any operation has named. */
+  private final Map<CallId, List<CallId>> orders = new LinkedHashMap<>();
+
+  /** Parsing is slow, so an order is folded again only when its rows have changed. */
+  private record Folded(List<OperationRow> rows, Optional<OrderProgress> progress) {}
+
+  private final Map<MemberId, Map<CallId, Folded>> last = new TreeMap<>();
+
+  void add(Operation operation) {
+    if (ExecutedOrders.isOfAnOrder(operation)) {
+      DerivedIds.callIdOf(operation.orderId())
+          .ifPresent(order -> orders.computeIfAbsent(order, WorkListUpdater::factsOf));
+    }
+  }
+
+  void requireSame(MemberId member, CommittedState state) throws CommittedState.Outdated {
+    Map<CallId, Folded> known = last.computeIfAbsent(member, any -> new LinkedHashMap<>());
+    for (CallId order : orders.keySet()) {
+      Optional<OrderProgress> live = state.liveOrder(order);
+      if (live.isEmpty()) {
+        continue;
+      }
+      List<OperationRow> rows = new ArrayList<>(state.orderAndEvents(order));
+      for (CallId fact : orders.get(order)) {
+        state.operation(fact).ifPresent(rows::add);
+      }
+      Folded before = known.get(order);
+      Optional<OrderProgress> folded =
+          before != null && before.rows.equals(rows)
+              ? before.progress
+              : OrderProgress.of(order, rows);
+      if (!live.equals(folded)) {
+        throw new InvariantViolated(
+            OrderIndexChecker.NAME, member + " keeps " + live + ", but its rows give " + folded);
+      }
+      // The two are equal, and the same object is quicker to compare.
+      known.put(order, new Folded(rows, live));
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package grapevine.simulator.check;
+
+import grapevine.common.Json;
+import grapevine.ordering.Operation;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderEvent;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.webhooks.WebhookEvent;
+import grapevine.protocol.CallId;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.ReplicaReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/** Checks invariant 35: every external side effect is caused by a record of the order that was already on two disks. Side effects are calls that change something at the payment provider, webhooks and messages. The checker reads the log records, never the payment record. */
+public final class SideEffectDurabilityChecker implements Probe {
+  private static final String NAME = "reason-on-two-disks";
+
+  /** These events follow from the order's own record, or from forced updates. */
+  private static final Set<String> WITHOUT_RECORD =
+      Set.of("PLACED", "RESUMED", "REFUND", "REFUND_FAILED", "PAYMENT_RELEASED");
+
+  private final AcknowledgedDurabilityChecker disks = new AcknowledgedDurabilityChecker();
+  private final LongSupplier latestMillis;
+  private final Set<CallId> known = new LinkedHashSet<>();
+  // By order id.
+  private final Map<String, List<Reason>> reasons = new LinkedHashMap<>();
+
+  private record Reason(CallId callId, Operation operation) {}
+
+  /**
+   * @param latestMillis the latest time that any clock has shown
+   */
+  public SideEffectDurabilityChecker(LongSupplier latestMillis) {
+    this.latestMillis = latestMillis;
+  }
+
+  /** The call leaves a replica manager now. */
+  public void require(ProviderCall call) {
+    boolean hasReason =
+        switch (call.kind()) {
+          case READ -> true;
+          case OPEN -> isSafe(call, PlaceOrder.class::isInstance);
+          case TAKE -> isSafe(call, SideEffectDurabilityChecker::isReady);
+          case CLOSE -> isSafe(call, SideEffectDurabilityChecker::lowersThePrice) || mayBeLate(call);
+          case RELEASE -> isSafe(call, SideEffectDurabilityChecker::lowersThePrice) || mayBeOverdue(call);
+          // A person's refund is a forced update, so a majority has it.
+          case REFUND ->
+              !call.refund().isAutomatic() || isSafe(call, SideEffectDurabilityChecker::lowersThePrice);
+        };
+    if (!hasReason) {
+      throw new InvariantViolated(NAME, "no record on two disks is a reason to " + call);
+    }
+  }
+
+  /** A try of this task begins now. */
+  public void requireEvent(Task task) {
+    String event =
+        switch (task.kind()) {
+          case WEBHOOK -> WebhookEvent.in(task).type().name();
+          case MAIL, PUSH -> Notification.in(task).occasion().name();
+          case PAYMENT, RECONCILIATION -> null;
+        };
+    if (event == null) {
+      return;
+    }
+    Predicate<Operation> isReason =
+        WITHOUT_RECORD.contains(event)
+            ? PlaceOrder.class::isInstance
+            : operation -> operation instanceof OrderEvent it && it.event().status().equals(event);
+    if (!isSafe(task.subject(), isReason)) {
+      throw new InvariantViolated(NAME, "no record on two disks is a reason to send " + task);
+    }
+  }
+
+  @Override
+  public void joined(MemberId donor, MemberId replica) {
+    disks.joined(donor, replica);
+  }
+
+  @Override
+  public void appended(MemberId replica, LogRecord record) {
+    disks.appended(replica, record);
+    if (known.add(record.callId())) {
+      Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
+      reasons
+          .computeIfAbsent(operation.orderId(), any -> new ArrayList<>())
+          .add(new Reason(record.callId(), operation));
+    }
+  }
+
+  @Override
+  public void committed(MemberId replica, ReplicaReport state) {
+    disks.committed(replica, state);
+  }
+
+  @Override
+  public void crashed(MemberId replica) {
+    disks.crashed(replica);
+  }
+
+  private boolean isSafe(ProviderCall call, Predicate<Operation> isReason) {
+    return isSafe(call.checkout().orderId(), isReason);
+  }
+
+  private boolean isSafe(String orderId, Predicate<Operation> isReason) {
+    return reasons.getOrDefault(orderId, List.of()).stream()
+        .anyMatch(
+            reason -> isReason.test(reason.operation) && disks.holders(reason.callId).size() >= 2);
+  }
+
+  private boolean mayBeLate(ProviderCall call) {
+    return latestMillis.getAsLong() >= call.checkout().payByMillis();
+  }
+
+  /** An order that has reached the kitchen never ends for lack of payment. */
+  private boolean mayBeOverdue(ProviderCall call) {
+    return mayBeLate(call)
+        && !isSafe(
+            call,
+            operation ->
+                operation instanceof OrderCommand command && command.by() == Actor.RESTAURANT);
+  }
+
+  private static boolean isReady(Operation operation) {
+    return operation instanceof OrderCommand command && command.target() == OrderStatus.READY;
+  }
+
+  private static boolean lowersThePrice(Operation operation) {
+    return operation instanceof PayAtDoor
+        || operation instanceof RemoveOrderItems
+        || (operation instanceof OrderCommand command && command.target().isLost());
+  }
+}

@@ -1,0 +1,85 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Query;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.MoneyChecker;
+import grapevine.simulator.history.ObservedPurchase;
+import grapevine.simulator.world.VirtualTimeScheduler;
+import java.util.Optional;
+
+/** Simulates users who find that a cluster restored from a backup has forgotten their payments and refunds. The owner requests each missing refund again, and customers pay again on every payment page that their orders show. None of this may move money a second time, which {@link MoneyChecker} checks. */
+record PaymentRetriesAfterRestore(PaymentWorkload workload) {
+  private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
+
+  /** The purchase does not learn of the new refund, so the checker refuses it if it is made. */
+  void refundAgain(ObservedPurchase purchase) {
+    shown(purchase)
+        .ifPresent(
+            order -> {
+              for (ProviderStatus page : workload.provider().model().statementsOf(order.id())) {
+                page.refunds().stream()
+                    .filter(
+                        made ->
+                            order.payment().refunds().stream()
+                                .noneMatch(known -> known.id().equals(made.id())))
+                    .forEach(made -> ask(order, made));
+              }
+            });
+  }
+
+  void payAgain(ObservedPurchase purchase) {
+    Optional<Order> waiting = shown(purchase).filter(order -> order.payment().payBy() != null);
+    waiting
+        .map(order -> order.payment().url())
+        .map(PayingCustomer::pageOf)
+        .ifPresent(workload.provider()::pay);
+    if (waiting.isPresent()) {
+      workload.later(PAUSE_MICROS, () -> payAgain(purchase));
+    }
+  }
+
+  private void ask(Order order, Refunded lost) {
+    Hash128 hash = DerivedIds.callId(order.id(), "again " + lost.id());
+    String id = DerivedIds.orderId(hash);
+    workload
+        .client("owner " + id)
+        .force(
+            new Request(
+                hash,
+                at ->
+                    new RefundOrder(
+                        order.id(),
+                        order.restaurantId(),
+                        id,
+                        lost.pence(),
+                        0,
+                        Actor.RESTAURANT,
+                        "Again",
+                        workload.nowMillis())),
+            result -> {
+              if (result.isEmpty()) {
+                workload.later(PAUSE_MICROS, () -> ask(order, lost));
+              } else if (result.get() instanceof ForcedResult.Done) {
+                workload.reached(CoverageMark.REFUND_GRANTED);
+              }
+            });
+  }
+
+  private Optional<Order> shown(ObservedPurchase purchase) {
+    Query<?> query = new OrderQuery.GetOrder(purchase.orderId(), purchase.customerId());
+    return workload.answerOf(workload.world.replicaNames().get(0), query)
+            instanceof OrderQuery.FoundOrder found
+        ? Optional.of(found.order())
+        : Optional.empty();
+  }
+}

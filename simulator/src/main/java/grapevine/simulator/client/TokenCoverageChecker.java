@@ -1,0 +1,29 @@
+package grapevine.simulator.client;
+
+import grapevine.protocol.PendingWrite;
+import grapevine.protocol.Token;
+import grapevine.simulator.check.InvariantViolated;
+
+/** Checks rule R3 from the client's side: a new token covers everything that the old token covered. A pending write may have become part of the token's timestamp. Only a query that shows the pending write may remove it from the token. */
+final class TokenCoverageChecker {
+  private TokenCoverageChecker() {}
+
+  static void requireKept(Token before, Token after) {
+    boolean areWritesKept =
+        before.pending().stream()
+            .allMatch(
+                write ->
+                    write.isCoveredBy(after.vector())
+                        || after.pending().stream().anyMatch(other -> isSame(write, other)));
+    if (!areWritesKept
+        || !after.vector().covers(before.vector())
+        || after.lamport() < before.lamport()) {
+      throw new InvariantViolated("token-forgets", before + " became " + after);
+    }
+  }
+
+  /** Requires all dots, because otherwise a dead replica manager could block the session. */
+  private static boolean isSame(PendingWrite write, PendingWrite other) {
+    return write.callId().equals(other.callId()) && other.dots().containsAll(write.dots());
+  }
+}

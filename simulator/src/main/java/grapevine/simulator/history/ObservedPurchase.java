@@ -1,0 +1,97 @@
+package grapevine.simulator.history;
+
+import grapevine.ordering.orders.Order;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The actions that users took on one order that is paid online, and the responses that they got. */
+public final class ObservedPurchase {
+  private final String orderId;
+  private final String customerId;
+  private final NavigableSet<Long> prices = new TreeSet<>();
+  // By refund id.
+  private final Map<String, AskedRefund> refunds = new TreeMap<>();
+  private final Set<String> repaid = new TreeSet<>();
+  private boolean hasChosenTheDoor;
+  private HandedOver handedOver;
+
+  /**
+   * The food has left the kitchen.
+   *
+   * @param pricePence the price that the cook saw
+   * @param collectedPence what the cook has collected at the door
+   */
+  public record HandedOver(long pricePence, long collectedPence, boolean isPaidOnline) {}
+
+  /**
+   * @param isGranted null while the owner has no answer
+   */
+  record AskedRefund(long pence, Boolean isGranted) {}
+
+  public ObservedPurchase(String orderId, String customerId) {
+    this.orderId = orderId;
+    this.customerId = customerId;
+  }
+
+  public String orderId() {
+    return orderId;
+  }
+
+  public String customerId() {
+    return customerId;
+  }
+
+  /** One try to place the order. A retry can have another price (R10). */
+  public void offered(long pence) {
+    prices.add(pence);
+  }
+
+  public void choseTheDoor() {
+    hasChosenTheDoor = true;
+  }
+
+  /** Food is handed over once, however often cooks say so. Returns that one time. */
+  public HandedOver handOver(Order seen) {
+    if (handedOver == null) {
+      handedOver = new HandedOver(seen.totalPence(), seen.toCollectPence(), seen.isPaidOnline());
+    }
+    return handedOver;
+  }
+
+  public void askedForRefund(String id, long pence) {
+    refunds.putIfAbsent(id, new AskedRefund(pence, null));
+  }
+
+  public void refundAnswered(String id, boolean isGranted) {
+    refunds.put(id, new AskedRefund(refunds.get(id).pence, isGranted));
+  }
+
+  /** The owner has given the money of a failed refund back by hand. */
+  public void repaid(String refundId) {
+    repaid.add(refundId);
+  }
+
+  NavigableSet<Long> prices() {
+    return prices;
+  }
+
+  Map<String, AskedRefund> refunds() {
+    return refunds;
+  }
+
+  boolean isRepaid(String refundId) {
+    return repaid.contains(refundId);
+  }
+
+  boolean hasChosenTheDoor() {
+    return hasChosenTheDoor;
+  }
+
+  Optional<HandedOver> handedOver() {
+    return Optional.ofNullable(handedOver);
+  }
+}

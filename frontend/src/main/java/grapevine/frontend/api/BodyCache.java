@@ -3,7 +3,7 @@ package grapevine.frontend.api;
 import com.github.benmanes.caffeine.cache.Cache;
 import grapevine.common.Caches;
 import grapevine.common.Json;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.ordering.Answer;
 import grapevine.protocol.Payload;
 import java.util.function.Function;
@@ -16,14 +16,14 @@ public final class BodyCache<A extends Answer> {
   /** Longer answers and bodies are rare, and not kept. */
   static final int BYTES_MAX = 4_096;
 
-  private final Function<Seen<A>, Object> shown;
+  private final Function<QueryResult<A>, Object> shown;
 
   private final Cache<Key, byte[]> bodies = Caches.ofSize(BODIES_MAX);
 
   /**
    * @param shown what clients see. It must depend on nothing but the answer and its durability
    */
-  public BodyCache(Function<Seen<A>, Object> shown) {
+  public BodyCache(Function<QueryResult<A>, Object> shown) {
     this.shown = shown;
   }
 
@@ -38,7 +38,7 @@ public final class BodyCache<A extends Answer> {
   /**
    * @param reading reads the answer; called only if its body is not known
    */
-  byte[] of(Payload answer, int durability, Supplier<Seen<A>> reading) {
+  byte[] of(Payload answer, int durability, Supplier<QueryResult<A>> reading) {
     Key key = new Key(answer, durability, answer.fingerprint(durability));
     byte[] known = bodies.getIfPresent(key);
     if (known != null) {

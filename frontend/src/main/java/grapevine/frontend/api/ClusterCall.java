@@ -74,7 +74,7 @@ public final class ClusterCall {
   }
 
   /** The answer to a query, and the number of disks that store all the data in it. */
-  public record Seen<A extends Answer>(A answer, int durability) {
+  public record QueryResult<A extends Answer>(A answer, int durability) {
     /** The answer as it is now, even if a provider could improve it. */
     public Answer plain() {
       return answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
@@ -86,7 +86,7 @@ public final class ClusterCall {
    *
    * @param known whether it was decided before this call, so this is perhaps a retry
    */
-  public record Ruled(ForcedResult result, boolean known, int durability) {}
+  public record ForcedOutcome(ForcedResult result, boolean known, int durability) {}
 
   /** A separate call for the same sender. Neither call depends on the other. */
   public ClusterCall aside() {
@@ -181,7 +181,7 @@ public final class ClusterCall {
   }
 
   /** Asks the cluster. Refuses the request if nothing is found or the query is invalid. */
-  public <A extends Answer> CompletableFuture<Seen<A>> ask(Query<A> query) {
+  public <A extends Answer> CompletableFuture<QueryResult<A>> ask(Query<A> query) {
     return askOpen(query).thenApply(seen -> understood(query, seen));
   }
 
@@ -190,14 +190,14 @@ public final class ClusterCall {
    *
    * @param isEnough whether the caller can use this answer. A refusal needs the cluster's word
    */
-  public Optional<Seen<OrderQuery.FoundOrder>> watchedOrder(
+  public Optional<QueryResult<OrderQuery.FoundOrder>> watchedOrder(
       String orderId, Predicate<OrderQuery.FoundOrder> isEnough) {
     Token seen = token.orElse(Token.EMPTY);
     Optional<WatchedOrders.Found> found =
         watched.find(orderId, viewer, seen).filter(it -> isEnough.test(it.answer()));
     found.ifPresent(
         it -> learn(seen.afterQuery(seen, it.readAt().vector(), it.readAt().lamport())));
-    return found.map(it -> new Seen<>(it.answer(), it.durability()));
+    return found.map(it -> new QueryResult<>(it.answer(), it.durability()));
   }
 
   /** Like {@link #ask}, but gives the body that clients get. */
@@ -219,7 +219,7 @@ public final class ClusterCall {
    * @param otherwise makes the body from any other answer, or refuses
    */
   public CompletableFuture<byte[]> askUnread(
-      Query<?> query, AnswerUnwrapper wrapped, Function<Seen<Answer>, CompletableFuture<?>> otherwise) {
+      Query<?> query, AnswerUnwrapper wrapped, Function<QueryResult<Answer>, CompletableFuture<?>> otherwise) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenCompose(
             completion -> {
@@ -234,13 +234,13 @@ public final class ClusterCall {
   }
 
   /** Like {@link #ask}, but gives every answer as it came, also {@link Answer.NotFound}. */
-  public CompletableFuture<Seen<Answer>> askOpen(Query<?> query) {
+  public CompletableFuture<QueryResult<Answer>> askOpen(Query<?> query) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenApply(completion -> seen(learnt(completion)));
   }
 
   /** Like {@link #askOpen}, after a pause. For answers that soon can be others. */
-  public CompletableFuture<Seen<Answer>> askLater(Query<?> query, long pauseMillis) {
+  public CompletableFuture<QueryResult<Answer>> askLater(Query<?> query, long pauseMillis) {
     return loop.after(Duration.ofMillis(pauseMillis)).thenCompose(paused -> askOpen(query));
   }
 
@@ -264,7 +264,7 @@ public final class ClusterCall {
   }
 
   /** Like {@link #ask}, but empty if nothing is found. */
-  public <A extends Answer> CompletableFuture<Optional<Seen<A>>> askIfKnown(Query<A> query) {
+  public <A extends Answer> CompletableFuture<Optional<QueryResult<A>>> askIfKnown(Query<A> query) {
     return askOpen(query)
         .thenApply(
             seen ->
@@ -277,7 +277,7 @@ public final class ClusterCall {
    * Reads what this call has just written. If that fails, the client is told that the outcome is
    * unknown: the write did happen, so any other error would be wrong.
    */
-  public <A extends Answer> CompletableFuture<Seen<A>> readBack(Query<A> query) {
+  public <A extends Answer> CompletableFuture<QueryResult<A>> readBack(Query<A> query) {
     return ask(query)
         .exceptionallyCompose(
             failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
@@ -286,7 +286,7 @@ public final class ClusterCall {
   /**
    * Makes a forced update, which gets its place in the forced sequence. A refusal is also a result.
    */
-  public CompletableFuture<Ruled> force(Hash128 callId, Hash128 requestHash, Operation operation) {
+  public CompletableFuture<ForcedOutcome> force(Hash128 callId, Hash128 requestHash, Operation operation) {
     if (operation.level() > level()) {
       return whenReadable(operation).thenCompose(ready -> force(callId, requestHash, operation));
     }
@@ -382,13 +382,13 @@ public final class ClusterCall {
     return answered;
   }
 
-  private static Seen<Answer> seen(Answered answered) {
-    return new Seen<>(read(answered.answer()), answered.durability());
+  private static QueryResult<Answer> seen(Answered answered) {
+    return new QueryResult<>(read(answered.answer()), answered.durability());
   }
 
   /** Refuses the request unless this is the answer that the query is declared to get. */
   @SuppressWarnings("unchecked") // The cluster gives every query its own kind of answer.
-  public static <A extends Answer> Seen<A> understood(Query<A> query, Seen<Answer> seen) {
+  public static <A extends Answer> QueryResult<A> understood(Query<A> query, QueryResult<Answer> seen) {
     Answer answer = seen.plain();
     if (answer instanceof Answer.NotFound missing) {
       throw Problem.of(codeOr(missing.code(), ProblemCode.NOT_FOUND), missing.detail()).refused();
@@ -400,14 +400,14 @@ public final class ClusterCall {
       boolean isField = invalid.pointer() != null && invalid.pointer().startsWith("/");
       throw (isField ? problem.with("pointer", invalid.pointer()) : problem).refused();
     }
-    return new Seen<>((A) answer, seen.durability());
+    return new QueryResult<>((A) answer, seen.durability());
   }
 
-  private Ruled ruled(Completion completion) {
+  private ForcedOutcome ruled(Completion completion) {
     Decided decided = done(completion, Decided.class);
     learn(decided.token());
     ForcedResult result = Json.readOwn(decided.result().bytes(), ForcedResult.class);
-    return new Ruled(result, decided.known(), decided.durability());
+    return new ForcedOutcome(result, decided.known(), decided.durability());
   }
 
   private <T> T written(Operation operation, T result) {

@@ -48,7 +48,7 @@ public final class PrivilegedActionAuditor {
   }
 
   /** The outcome of a read is never unknown: nothing was shown, even if the entry still comes. */
-  private static ClusterCall.Ruled refuseRead(Throwable failure) {
+  private static ClusterCall.ForcedOutcome refuseRead(Throwable failure) {
     Problem problem = ExceptionMapper.toProblem(failure);
     throw problem.code() == ProblemCode.OUTCOME_UNKNOWN
         ? ProblemCode.NO_MAJORITY.refused("The export could not be confirmed in the audit log. Try again.")

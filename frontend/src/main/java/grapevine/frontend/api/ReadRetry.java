@@ -1,6 +1,6 @@
 package grapevine.frontend.api;
 
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import java.util.concurrent.CompletableFuture;
@@ -16,13 +16,13 @@ public final class ReadRetry {
   /**
    * @param isTooEarly whether the order must have moved on before the step is possible
    */
-  public static <A extends Answer> CompletableFuture<Seen<A>> ask(
+  public static <A extends Answer> CompletableFuture<QueryResult<A>> ask(
       ClusterCall call, Query<A> query, Predicate<A> isTooEarly) {
-    Predicate<Seen<Answer>> isMissing =
+    Predicate<QueryResult<Answer>> isMissing =
         seen ->
             seen.answer() instanceof Answer.NotFound
                 || isTooEarly.test(ClusterCall.understood(query, seen).answer());
-    CompletableFuture<Seen<Answer>> seen = call.askOpen(query);
+    CompletableFuture<QueryResult<Answer>> seen = call.askOpen(query);
     for (long pauseMillis : PAUSES_MILLIS) {
       seen =
           seen.thenCompose(

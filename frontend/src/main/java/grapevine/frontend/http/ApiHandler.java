@@ -27,7 +27,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
   public boolean handle(Request request, Response response, Callback callback) {
     long arrivedNanos = admission.nanos();
     RequestMetrics.Route meters = router.unmatched();
-    CorsPolicy.Asker asker = crossOrigin.asker(request);
+    CorsPolicy.RequestOrigin asker = crossOrigin.asker(request);
     CompletableFuture<Reply> answered;
     Optional<DeferredUpload> upload = Optional.empty();
     try {

@@ -23,8 +23,8 @@ record CorsPolicy(Predicate<String> isFrontEnd) {
    * @param origin empty if no CORS headers are needed: for programs, for this front end's own
    *     pages, and for origins that are not allowed
    */
-  record Asker(String origin, boolean isPreflight) {
-    private static final Asker NOBODY = new Asker("", false);
+  record RequestOrigin(String origin, boolean isPreflight) {
+    private static final RequestOrigin NOBODY = new RequestOrigin("", false);
 
     Reply readable(Reply reply) {
       return origin.isEmpty()
@@ -36,15 +36,15 @@ record CorsPolicy(Predicate<String> isFrontEnd) {
     }
   }
 
-  Asker asker(Request request) {
+  RequestOrigin asker(Request request) {
     String origin = request.getHeaders().get(HttpHeader.ORIGIN);
     if (origin == null || !isFrontEnd.test(origin)) {
-      return Asker.NOBODY;
+      return RequestOrigin.NOBODY;
     }
     boolean isPreflight =
         request.getMethod().equals("OPTIONS")
             && request.getHeaders().contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD);
-    return new Asker(origin, isPreflight);
+    return new RequestOrigin(origin, isPreflight);
   }
 
   /** The answer to a preflight request. */

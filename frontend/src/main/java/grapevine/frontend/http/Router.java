@@ -34,12 +34,12 @@ public final class Router {
       boolean isOpen,
       RequestMetrics.Route meters) {}
 
-  private record Route(List<String> segments, Map<String, Served> methods, boolean isOpen) {}
+  private record Route(List<String> segments, Map<String, MethodHandler> methods, boolean isOpen) {}
 
   /**
    * @param bodyBytesMax 0 if the request has no body
    */
-  private record Served(
+  private record MethodHandler(
       Endpoint endpoint, RequestMetrics.Route meters, boolean isStream, int bodyBytesMax) {}
 
   /**
@@ -98,7 +98,7 @@ public final class Router {
     for (Route route : routes) {
       List<String> captures = capture(route.segments, segments);
       if (captures != null) {
-        Served served = route.methods.get(method.equals(HEAD) ? GET : method);
+        MethodHandler served = route.methods.get(method.equals(HEAD) ? GET : method);
         if (served == null || (served.isStream && method.equals(HEAD))) {
           throw methodRefused(route);
         }
@@ -129,7 +129,7 @@ public final class Router {
       boolean isOpen,
       boolean isStream,
       int bodyBytesMax) {
-    Served served = new Served(endpoint, requests.route(pattern, method), isStream, bodyBytesMax);
+    MethodHandler served = new MethodHandler(endpoint, requests.route(pattern, method), isStream, bodyBytesMax);
     List<String> segments = List.of(pattern.substring(1).split("/", -1));
     for (Route route : routes) {
       if (route.segments.equals(segments)) {

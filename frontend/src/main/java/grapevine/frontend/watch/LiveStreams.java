@@ -177,7 +177,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     }
   }
 
-  private void end(RefreshRounds.Round round, List<WatchQueries.Seen> seen, Throwable failure) {
+  private void end(RefreshRounds.Round round, List<WatchQueries.ReadResult> seen, Throwable failure) {
     try {
       if (failure == null) {
         rounds.end(round, seen, clock.nanos());

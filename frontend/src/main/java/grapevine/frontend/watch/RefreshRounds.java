@@ -46,7 +46,7 @@ final class RefreshRounds {
    * @param isApart whether that is the token of one client
    */
   record Round(
-      List<Subscriptions.Reading> readings,
+      List<Subscriptions.PendingRead> readings,
       Optional<Token> token,
       boolean isApart,
       long beganNanos) {}
@@ -67,12 +67,12 @@ final class RefreshRounds {
 
   /** Empty if nothing is to be read now. */
   Optional<Round> begin(long nowNanos) {
-    List<Subscriptions.Reading> due =
+    List<Subscriptions.PendingRead> due =
         subscriptions.takeDue(nowNanos, reads.thingsMax(), isUrgentOnly(nowNanos));
     if (due.isEmpty()) {
       return Optional.empty();
     }
-    Stream<Subscription> all = due.stream().map(Subscriptions.Reading::subscription);
+    Stream<Subscription> all = due.stream().map(Subscriptions.PendingRead::subscription);
     if (nowNanos - apartUntilNanos >= 0) {
       VectorTimestamp wanted =
           all.map(Subscription::wanted).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
@@ -90,23 +90,23 @@ final class RefreshRounds {
     return beganNanos - othersNanos < 0;
   }
 
-  CompletableFuture<List<WatchQueries.Seen>> read(Round round) {
+  CompletableFuture<List<WatchQueries.ReadResult>> read(Round round) {
     List<ReadWatched.TargetRequest> asked = new ArrayList<>();
-    for (Subscriptions.Reading reading : round.readings) {
+    for (Subscriptions.PendingRead reading : round.readings) {
       List<Long> known = List.copyOf(reading.known().keySet());
       asked.add(new ReadWatched.TargetRequest(reading.subscription().thing(), known));
     }
     return reads.read(asked, round.token);
   }
 
-  void end(Round round, List<WatchQueries.Seen> seen, long nowNanos) {
+  void end(Round round, List<WatchQueries.ReadResult> seen, long nowNanos) {
     if (!isUrgentOnly(round.beganNanos)) {
       othersNanos = nowNanos + 2 * (nowNanos - round.beganNanos);
     }
     Map<Rendered, byte[]> rendered = new HashMap<>();
     Set<LiveStream> touched = new LinkedHashSet<>();
     for (int i = 0; i < seen.size(); i++) {
-      Subscriptions.Reading reading = round.readings.get(i);
+      Subscriptions.PendingRead reading = round.readings.get(i);
       Subscription subscription = reading.subscription();
       if (!subscription.watchers().isEmpty()) {
         take(reading, seen.get(i), rendered, nowNanos);
@@ -147,7 +147,7 @@ final class RefreshRounds {
 
   /** Whoever has seen this is told why when it opens its stream again. */
   private static void dismiss(Round round, Token uncovered) {
-    for (Subscriptions.Reading reading : round.readings) {
+    for (Subscriptions.PendingRead reading : round.readings) {
       Subscription subscription = reading.subscription();
       subscription.giveUp(uncovered);
       for (Watcher watcher : List.copyOf(subscription.watchers())) {
@@ -159,8 +159,8 @@ final class RefreshRounds {
   }
 
   private void take(
-      Subscriptions.Reading reading,
-      WatchQueries.Seen seen,
+      Subscriptions.PendingRead reading,
+      WatchQueries.ReadResult seen,
       Map<Rendered, byte[]> rendered,
       long nowNanos) {
     Subscription subscription = reading.subscription();

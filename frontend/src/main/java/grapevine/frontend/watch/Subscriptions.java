@@ -34,7 +34,7 @@ final class Subscriptions {
   private final Set<Subscription> toCheck = new LinkedHashSet<>();
 
   /** A subscription in a read, with the orders that the read need not bring. */
-  record Reading(Subscription subscription, Map<Long, RenderedOrder> known) {}
+  record PendingRead(Subscription subscription, Map<Long, RenderedOrder> known) {}
 
   void add(Watcher watcher, long nowNanos) {
     for (WatchTarget thing : watcher.watch().things()) {
@@ -129,8 +129,8 @@ final class Subscriptions {
    *
    * @param isUrgentOnly whether all but sessions and kitchens have to wait
    */
-  List<Reading> takeDue(long nowNanos, int thingsMax, boolean isUrgentOnly) {
-    List<Reading> due = new ArrayList<>();
+  List<PendingRead> takeDue(long nowNanos, int thingsMax, boolean isUrgentOnly) {
+    List<PendingRead> due = new ArrayList<>();
     take(urgent, thingsMax, nowNanos, due);
     if (!isUrgentOnly) {
       take(changed, Math.min(thingsMax, due.size() + OTHERS_MAX), nowNanos, due);
@@ -139,7 +139,7 @@ final class Subscriptions {
     return due;
   }
 
-  private void take(Set<Subscription> queue, int dueMax, long nowNanos, List<Reading> due) {
+  private void take(Set<Subscription> queue, int dueMax, long nowNanos, List<PendingRead> due) {
     int known = 0;
     Iterator<Subscription> waiting = queue.iterator();
     while (waiting.hasNext() && due.size() < dueMax && known < KNOWN_MAX) {
@@ -147,7 +147,7 @@ final class Subscriptions {
       if (nowNanos - next.pausedUntilNanos() >= 0) {
         waiting.remove();
         toCheck.remove(next);
-        Reading reading = new Reading(next, next.known());
+        PendingRead reading = new PendingRead(next, next.known());
         known += reading.known.size();
         due.add(reading);
       }
@@ -155,7 +155,7 @@ final class Subscriptions {
   }
 
   /** Puts back what was not read, ahead of all that has changed since. */
-  void putBack(List<Reading> unread) {
+  void putBack(List<PendingRead> unread) {
     if (!unread.isEmpty()) {
       List<Subscription> all = new ArrayList<>();
       unread.forEach(reading -> all.add(reading.subscription));

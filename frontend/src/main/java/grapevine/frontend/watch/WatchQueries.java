@@ -49,7 +49,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
    *
    * @param bodies of the orders that were not known, and perhaps of others, by their versions
    */
-  record Seen(WatchResult sight, Map<Long, WatchResult.OrderBody> bodies, Token token, int durability) {}
+  record ReadResult(WatchResult sight, Map<Long, WatchResult.OrderBody> bodies, Token token, int durability) {}
 
   /** The result of a read that the cluster did not answer. */
   static final class Failed extends RuntimeException {
@@ -77,29 +77,29 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
   }
 
   /** Reads the first of these things, at least one. */
-  CompletableFuture<List<Seen>> read(List<ReadWatched.TargetRequest> asked, Optional<Token> token) {
+  CompletableFuture<List<ReadResult>> read(List<ReadWatched.TargetRequest> asked, Optional<Token> token) {
     if (isBatched()) {
       return cluster
           .query(token, Payload.of(Json.bytes(new ReadWatched(asked, nowMillis.getAsLong()))))
           .thenApply(WatchQueries::batch);
     }
-    List<CompletableFuture<Seen>> each =
+    List<CompletableFuture<ReadResult>> each =
         asked.stream().map(it -> alone(it.thing(), token)).toList();
     return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> each.stream().map(CompletableFuture::join).toList());
   }
 
-  private static List<Seen> batch(Completion completion) {
+  private static List<ReadResult> batch(Completion completion) {
     Answered answered = answered(completion);
     ReadWatched.FoundWatched found = (ReadWatched.FoundWatched) answerIn(answered);
     Map<Long, WatchResult.OrderBody> bodies = new HashMap<>();
     found.bodies().forEach(body -> bodies.put(body.version(), body));
     return found.sights().stream()
-        .map(sight -> new Seen(sight, bodies, answered.token(), answered.durability()))
+        .map(sight -> new ReadResult(sight, bodies, answered.token(), answered.durability()))
         .toList();
   }
 
-  private CompletableFuture<Seen> alone(WatchTarget thing, Optional<Token> token) {
+  private CompletableFuture<ReadResult> alone(WatchTarget thing, Optional<Token> token) {
     return ask(queryFor(thing), token)
         .thenCompose(
             answered -> {
@@ -126,7 +126,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
               return CompletableFuture.completedFuture(
                   answer instanceof OrderQuery.FoundOrders found
                       ? seen(found.page(), null, answered)
-                      : new Seen(WatchResult.of(answer), Map.of(), answered.token(), 0));
+                      : new ReadResult(WatchResult.of(answer), Map.of(), answered.token(), 0));
             });
   }
 
@@ -154,7 +154,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
         .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId());
   }
 
-  private static Seen seen(OrderPage page, WatchResult.AllowedViewers parties, Answered answered) {
+  private static ReadResult seen(OrderPage page, WatchResult.AllowedViewers parties, Answered answered) {
     Map<Long, WatchResult.OrderBody> bodies = new LinkedHashMap<>();
     for (Order order : page.items()) {
       long version = Payload.of(Json.bytes(order)).fingerprint(0);
@@ -162,7 +162,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
     }
     WatchResult sight =
         new WatchResult(List.copyOf(bodies.keySet()), page.nextCursor(), false, parties, null);
-    return new Seen(sight, bodies, answered.token(), answered.durability());
+    return new ReadResult(sight, bodies, answered.token(), answered.durability());
   }
 
   private CompletableFuture<Answered> ask(Query<?> query, Optional<Token> token) {

@@ -2,7 +2,7 @@ package grapevine.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.ordering.Answer;
 import grapevine.protocol.Payload;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class BodyCacheTest {
             durability,
             () -> {
               read++;
-              return new Seen<>(new Answer.NotFound("NOT_FOUND", detail), durability);
+              return new QueryResult<>(new Answer.NotFound("NOT_FOUND", detail), durability);
             });
     return Payload.of(body).toString();
   }

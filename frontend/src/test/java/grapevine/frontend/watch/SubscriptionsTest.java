@@ -21,7 +21,7 @@ class SubscriptionsTest {
   @Test
   void what_an_answer_had_no_room_for_is_read_before_later_changes() {
     watch(SESSION);
-    List<Subscriptions.Reading> unread = subscriptions.takeDue(0, 10, false);
+    List<Subscriptions.PendingRead> unread = subscriptions.takeDue(0, 10, false);
     watch(BOARD);
 
     subscriptions.putBack(unread);

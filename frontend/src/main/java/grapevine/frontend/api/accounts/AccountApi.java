@@ -63,7 +63,7 @@ public record AccountApi(CallHandler calls, OperatorPermissions operators, Passw
    * The parts of the request that a retry must repeat. The password is left out: the cluster keeps
    * a fast hash of these parts, from which a password could be guessed.
    */
-  private record Shape(String name, Role role) {}
+  private record RetryFingerprint(String name, Role role) {}
 
   record Shown(String id, String name, Role role, String customerId) {}
 
@@ -77,7 +77,7 @@ public record AccountApi(CallHandler calls, OperatorPermissions operators, Passw
       @JsonInclude(JsonInclude.Include.NON_NULL) CourierApproval approval,
       Map<String, StaffRole> jobs) {}
 
-  record Decision(@JsonProperty(required = true) boolean approved) {}
+  record ApprovalRequest(@JsonProperty(required = true) boolean approved) {}
 
   public record Page(List<Listed> items, String nextCursor) {}
 
@@ -112,7 +112,7 @@ public record AccountApi(CallHandler calls, OperatorPermissions operators, Passw
                     guestOf(call),
                     call.nowMillis(),
                     isApproved ? true : null))
-        .thenCompose(operation -> ForcedCall.decide(call, new Shape(name.shown(), role), operation))
+        .thenCompose(operation -> ForcedCall.decide(call, new RetryFingerprint(name.shown(), role), operation))
         .thenCompose(done -> call.readBack(new AccountQuery.FindAccount(name.shown())))
         .thenApply(seen -> Reply.json(201, shown(seen.answer().account())));
   }
@@ -146,7 +146,7 @@ public record AccountApi(CallHandler calls, OperatorPermissions operators, Passw
 
   private CompletableFuture<Reply> approve(ClusterCall call) {
     operators.require(call);
-    Decision body = call.body(Decision.class);
+    ApprovalRequest body = call.body(ApprovalRequest.class);
     return living(call, call.request().capture(0))
         .thenCompose(
             account -> {

@@ -33,8 +33,8 @@ record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionS
   /**
    * @param account the name of the account whose password is reset
    */
-  record Wanted(OneTimeLink.Purpose purpose, String restaurantId, StaffRole job, String account) {
-    Wanted {
+  record LinkRequest(OneTimeLink.Purpose purpose, String restaurantId, StaffRole job, String account) {
+    LinkRequest {
       Bounds.present("purpose", purpose);
       boolean isStaff = purpose == OneTimeLink.Purpose.STAFF;
       require("restaurantId", restaurantId, isStaff, isStaff || purpose == OneTimeLink.Purpose.OWNER);
@@ -56,10 +56,10 @@ record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionS
   /**
    * @param path the link without the address of the front end
    */
-  private record Issued(String path, String secret, String expiresAt) {}
+  private record IssuedLink(String path, String secret, String expiresAt) {}
 
   private CompletableFuture<Reply> issue(ClusterCall call) {
-    Wanted body = call.body(Wanted.class);
+    LinkRequest body = call.body(LinkRequest.class);
     String secret = signer.linkSecret(call.callId());
     String id = OneTimeLink.idOf(secret);
     return allowed(call, body)
@@ -75,14 +75,14 @@ record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionS
               }
               return Reply.json(
                   201,
-                  new Issued(
+                  new IssuedLink(
                       "/join#" + secret,
                       secret,
                       Rfc3339.ofMillis(seen.answer().link().expiresAtMillis())));
             });
   }
 
-  private CompletableFuture<Void> allowed(ClusterCall call, Wanted body) {
+  private CompletableFuture<Void> allowed(ClusterCall call, LinkRequest body) {
     if (body.purpose() == OneTimeLink.Purpose.STAFF) {
       return operators.require(call, Permission.OWN, body.restaurantId());
     }
@@ -90,13 +90,13 @@ record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionS
     return CompletableFuture.completedFuture(null);
   }
 
-  private static CompletableFuture<?> requireRestaurant(ClusterCall call, Wanted body) {
+  private static CompletableFuture<?> requireRestaurant(ClusterCall call, LinkRequest body) {
     return body.restaurantId() == null
         ? CompletableFuture.completedFuture(null)
         : call.ask(new RestaurantQuery.GetRestaurant(body.restaurantId(), call.nowMillis()));
   }
 
-  private CompletableFuture<OneTimeLink> link(ClusterCall call, Wanted body) {
+  private CompletableFuture<OneTimeLink> link(ClusterCall call, LinkRequest body) {
     String issuer = operators.hasCredential(call) ? null : call.viewer().accountId();
     if (body.purpose() != OneTimeLink.Purpose.RESET) {
       long expiry = call.nowMillis() + INVITATION_LIFE.toMillis();

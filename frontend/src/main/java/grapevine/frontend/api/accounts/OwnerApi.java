@@ -70,8 +70,8 @@ record OwnerApi(CallHandler calls, OperatorPermissions operators) {
         .thenApply(
             done ->
                 Reply.json(
-                    200, new Given(restaurantId, account.map(AccountApi::shown).orElse(null))));
+                    200, new OwnerResponse(restaurantId, account.map(AccountApi::shown).orElse(null))));
   }
 
-  private record Given(String restaurantId, AccountApi.Shown owner) {}
+  private record OwnerResponse(String restaurantId, AccountApi.Shown owner) {}
 }

@@ -32,8 +32,8 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
         .post("/v1/links/use", calls.firstWrite(this::use));
   }
 
-  record Look(String secret) {
-    Look {
+  record PreviewRequest(String secret) {
+    PreviewRequest {
       Bounds.required("secret", secret, Bounds.ID_CHARS);
     }
 
@@ -44,8 +44,8 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
   }
 
   /** The body of a request that redeems a link. Creating an account needs a name and a password, and a password reset needs only the password. With neither, the link applies to the caller's account. */
-  record Use(String secret, String name, String password) {
-    Use {
+  record RedeemRequest(String secret, String name, String password) {
+    RedeemRequest {
       Bounds.required("secret", secret, Bounds.ID_CHARS);
       Bounds.optional("name", name, Bounds.NAME_CHARS);
       if (name != null || password != null) {
@@ -60,7 +60,7 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
   }
 
   /** The parts of the request that a retry must repeat. The cluster stores a fast hash of them, so the password is left out. */
-  private record Shape(String linkId, String name) {}
+  private record RetryFingerprint(String linkId, String name) {}
 
   /**
    * @param account the name of the account whose password is reset
@@ -75,7 +75,7 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
       String expiresAt) {}
 
   private static CompletableFuture<Reply> look(ClusterCall call) {
-    return find(call, idOf(call.body(Look.class).secret()))
+    return find(call, idOf(call.body(PreviewRequest.class).secret()))
         .thenCompose(
             found -> {
               if (!found.usable()) {
@@ -87,7 +87,7 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
 
   /** A used link goes on to the decision, because this may be a retry of the call that used it. */
   private CompletableFuture<Reply> use(ClusterCall call) {
-    Use body = call.body(Use.class);
+    RedeemRequest body = call.body(RedeemRequest.class);
     String id = idOf(body.secret());
     return find(call, id)
         .thenCompose(
@@ -96,7 +96,7 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
                     .thenCompose(
                         operation ->
                             ForcedCall.decide(
-                                    call, call.salted(new Shape(id, body.name())), operation)
+                                    call, call.salted(new RetryFingerprint(id, body.name())), operation)
                                 .thenRun(() -> forget(operation, found)))
                     .thenCompose(
                         done ->
@@ -107,7 +107,7 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
                                             ProblemCode.OUTCOME_UNKNOWN.refused()))));
   }
 
-  private CompletableFuture<RedeemLink> operation(ClusterCall call, String id, OneTimeLink link, Use body) {
+  private CompletableFuture<RedeemLink> operation(ClusterCall call, String id, OneTimeLink link, RedeemRequest body) {
     long now = call.nowMillis();
     if (body.password() == null) {
       String account = call.viewer().accountId();

@@ -30,12 +30,12 @@ record StaffApi(CallHandler calls) {
         .get(STAFF, calls.endpoint(StaffApi::list))
         .put(
             STAFF + "/{name}",
-            calls.repeatableWrite(call -> set(call, call.body(Post.class).job())))
+            calls.repeatableWrite(call -> set(call, call.body(JobRequest.class).job())))
         .delete(STAFF + "/{name}", calls.repeatableWrite(call -> set(call, null)));
   }
 
-  record Post(StaffRole job) {
-    Post {
+  record JobRequest(StaffRole job) {
+    JobRequest {
       Bounds.present("job", job);
     }
   }

@@ -38,7 +38,7 @@ final class LiveViewApi {
   private record RecordEntry(String origin, long number) {}
 
   /** One replica manager's answer. If it does not answer, only the name is set. */
-  private record Place(
+  private record ReplicaOrderState(
       String name,
       boolean answered,
       List<RecordEntry> records,
@@ -49,7 +49,7 @@ final class LiveViewApi {
       String appliedAt) {}
 
   private record OrderProgress(
-      String orderId, String at, boolean knownEverywhere, List<Place> replicaManagers) {}
+      String orderId, String at, boolean knownEverywhere, List<ReplicaOrderState> replicaManagers) {}
 
   private record TokenDocument(Map<String, Long> timestamp, List<List<RecordEntry>> pending) {}
 
@@ -94,15 +94,15 @@ final class LiveViewApi {
         .thenApply(places -> Reply.json(200, document(orderId, places)));
   }
 
-  private static Place place(String name, JsonNode page) {
+  private static ReplicaOrderState place(String name, JsonNode page) {
     if (page.isMissingNode()) {
-      return new Place(name, false, List.of(), null, null, null, null, null);
+      return new ReplicaOrderState(name, false, List.of(), null, null, null, null, null);
     }
     List<RecordEntry> records = new ArrayList<>();
     for (JsonNode each : page.path("records")) {
       records.add(new RecordEntry(each.path("origin").asText(), each.path("number").asLong()));
     }
-    return new Place(
+    return new ReplicaOrderState(
         name,
         true,
         records,
@@ -117,8 +117,8 @@ final class LiveViewApi {
     return millis.isNumber() ? Rfc3339.ofMillis(millis.asLong()) : null;
   }
 
-  private OrderProgress document(String orderId, List<Place> places) {
-    if (places.stream().noneMatch(Place::answered)) {
+  private OrderProgress document(String orderId, List<ReplicaOrderState> places) {
+    if (places.stream().noneMatch(ReplicaOrderState::answered)) {
       throw ProblemCode.NO_REPLICA_AVAILABLE.refused();
     }
     boolean isKnown = places.stream().anyMatch(place -> Boolean.TRUE.equals(place.received));

@@ -50,11 +50,11 @@ public final class LiveViewFeed implements AutoCloseable {
   private final Runnable wake;
 
   // Below: used only while a frame is built, and one is built at a time.
-  private volatile Seen seen = new Seen(List.of(), -1);
+  private volatile ObservedState seen = new ObservedState(List.of(), -1);
   private final AtomicLong frames = new AtomicLong();
   private volatile long sentAt;
 
-  private record Seen(List<Object> cluster, long details) {}
+  private record ObservedState(List<Object> cluster, long details) {}
 
   private record Frame(
       long frame,
@@ -142,7 +142,7 @@ public final class LiveViewFeed implements AutoCloseable {
       details.forget(); // They are old, because nobody was watching.
     }
     watchers.add(watcher);
-    seen = new Seen(List.of(), -1); // So that the new watcher gets a frame at once.
+    seen = new ObservedState(List.of(), -1); // So that the new watcher gets a frame at once.
     if (isFirst) {
       wake.run();
     }
@@ -176,7 +176,7 @@ public final class LiveViewFeed implements AutoCloseable {
     if (frame % DETAIL_FRAMES == 1) {
       details.refresh(view.replicas().stream().map(ReplicaView::name).toList());
     }
-    Seen now = new Seen(essence(view), details.version());
+    ObservedState now = new ObservedState(essence(view), details.version());
     if (now.equals(seen) && frame - sentAt < QUIET_FRAMES) {
       return;
     }

@@ -26,14 +26,14 @@ final class SpaceTimeDiagramApi {
 
   private final LiveViewFeed feed;
   private final LongSupplier nowMillis;
-  private Asked last = new Asked(Long.MIN_VALUE, null);
+  private CachedResponse last = new CachedResponse(Long.MIN_VALUE, null);
 
-  private record Asked(long atMillis, CompletableFuture<Reply> answer) {}
+  private record CachedResponse(long atMillis, CompletableFuture<Reply> answer) {}
 
   /** The recent steps of one replica manager. They are empty if it does not answer or runs an older release. */
-  private record Of(String name, List<JsonNode> steps) {}
+  private record ReplicaSteps(String name, List<JsonNode> steps) {}
 
-  private record Steps(String at, List<Of> replicaManagers) {}
+  private record Steps(String at, List<ReplicaSteps> replicaManagers) {}
 
   SpaceTimeDiagramApi(LiveViewFeed feed, LongSupplier nowMillis) {
     this.feed = feed;
@@ -48,7 +48,7 @@ final class SpaceTimeDiagramApi {
     request.parameters().requireOnly(List.of());
     long now = nowMillis.getAsLong();
     if (last.answer == null || Math.abs(now - last.atMillis) >= KEPT_MILLIS) {
-      last = new Asked(now, ask());
+      last = new CachedResponse(now, ask());
     }
     return last.answer.copy();
   }
@@ -59,7 +59,7 @@ final class SpaceTimeDiagramApi {
             found -> Reply.json(200, new Steps(Rfc3339.ofMillis(nowMillis.getAsLong()), found)));
   }
 
-  private static Of stepsOf(String name, JsonNode page) {
+  private static ReplicaSteps stepsOf(String name, JsonNode page) {
     List<JsonNode> steps = new ArrayList<>();
     if (page.path("steps") instanceof ArrayNode found) {
       for (JsonNode step : found) {
@@ -68,7 +68,7 @@ final class SpaceTimeDiagramApi {
         steps.add(step);
       }
     }
-    return new Of(name, steps);
+    return new ReplicaSteps(name, steps);
   }
 
   /** Replaces a call id, from which the order id can be made, by a part of the order id. */

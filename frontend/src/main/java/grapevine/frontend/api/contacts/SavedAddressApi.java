@@ -29,9 +29,9 @@ public record SavedAddressApi(CallHandler calls) {
         .delete(ALL + "/{addressId}", calls.repeatableWrite(SavedAddressApi::remove));
   }
 
-  record Typed(
+  record AddressRequest(
       String name, String line1, String line2, String postcode, String phone, String doorNote) {
-    Typed {
+    AddressRequest {
       Bounds.required("name", name, Bounds.NAME_CHARS);
       Bounds.required("line1", line1, Bounds.NAME_CHARS);
       Bounds.optional("line2", line2, Bounds.NAME_CHARS);
@@ -54,7 +54,7 @@ public record SavedAddressApi(CallHandler calls) {
   /** The saved address comes first, so one that is first already needs no write. */
   private static CompletableFuture<Reply> save(ClusterCall call) {
     String person = CallerPermissions.requireAccount(call);
-    SavedAddress address = call.body(Typed.class).address();
+    SavedAddress address = call.body(AddressRequest.class).address();
     return saved(call)
         .thenCompose(
             now -> {

@@ -41,7 +41,7 @@ record ClaimApi(CallHandler calls) {
     CallerPermissions.requireCourier(call);
     return ReadRetry.ask(
             call, new DeliveryQuery.GetClaim(PathIds.order(call.request())), found -> false)
-        .thenApply(ClusterCall.Seen::answer)
+        .thenApply(ClusterCall.QueryResult::answer)
         .thenCompose(
             found ->
                 step.take(call, found)

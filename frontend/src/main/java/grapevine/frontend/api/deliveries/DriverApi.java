@@ -44,8 +44,8 @@ record DriverApi(CallHandler calls) {
         .post("/v1/orders/{id}/take-back", calls.write(DriverApi::takeBack));
   }
 
-  record Choice(DriverPolicy drivers) {
-    Choice {
+  record PolicyRequest(DriverPolicy drivers) {
+    PolicyRequest {
       Bounds.present("drivers", drivers);
     }
   }
@@ -53,8 +53,8 @@ record DriverApi(CallHandler calls) {
   /**
    * @param driver the name of one of the restaurant's drivers; null for the caller
    */
-  record To(String driver) {
-    To {
+  record HandOverRequest(String driver) {
+    HandOverRequest {
       Bounds.optional("driver", driver, Bounds.NAME_CHARS);
     }
   }
@@ -72,7 +72,7 @@ record DriverApi(CallHandler calls) {
   private record Shown(String restaurantId, DriverPolicy drivers) {}
 
   private static CompletableFuture<Reply> choose(ClusterCall call) {
-    Choice body = call.body(Choice.class);
+    PolicyRequest body = call.body(PolicyRequest.class);
     String id = PathIds.restaurant(call.request());
     return CallerPermissions.require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
@@ -83,7 +83,7 @@ record DriverApi(CallHandler calls) {
   }
 
   private static CompletableFuture<Reply> handOver(ClusterCall call) {
-    To body = JsonBody.readOr(call.request(), To.class, new To(null));
+    HandOverRequest body = JsonBody.readOr(call.request(), HandOverRequest.class, new HandOverRequest(null));
     return order(call, OrderStatus.OUT_FOR_DELIVERY)
         .thenCompose(
             order ->
@@ -92,7 +92,7 @@ record DriverApi(CallHandler calls) {
                         driver ->
                             // With the id, because the hash of a name would outlive its erasure.
                             call.update(
-                                new To(driver),
+                                new HandOverRequest(driver),
                                 new AssignDriver(
                                     order.id(), driver, Actor.RESTAURANT, call.nowMillis()))))
         .thenCompose(acknowledged -> OrderApi.changed(call));

@@ -39,8 +39,8 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
   }
 
   /** The body of an erasure request. If it names no account and no orders, the caller's own data is erased. */
-  record Wish(String password, String account, List<String> orderIds, Boolean wholeCustomer) {
-    Wish {
+  record RequestBody(String password, String account, List<String> orderIds, Boolean wholeCustomer) {
+    RequestBody {
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
       if (account != null) {
         account = Bounds.required("account", account.strip(), Bounds.NAME_CHARS);
@@ -98,7 +98,7 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
 
   /** Answers a retry. By then the session can have ended, and the name can be gone. */
   private CompletableFuture<Optional<Reply>> repeat(ClusterCall call) {
-    Wish wish = wish(call);
+    RequestBody wish = wish(call);
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(ready -> call.askIfKnown(query(call, idOf(call))))
         .thenCompose(
@@ -108,7 +108,7 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
                     : repeat(call, wish, seen.get().answer()).thenApply(Optional::of));
   }
 
-  private CompletableFuture<Reply> repeat(ClusterCall call, Wish wish, FoundErasure first) {
+  private CompletableFuture<Reply> repeat(ClusterCall call, RequestBody wish, FoundErasure first) {
     return isSame(call, wish, first.erasure().scope())
         .thenApply(
             isSame -> {
@@ -120,7 +120,7 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
   }
 
   /** No hash of the request is kept, because it would allow a guess at the name. */
-  private CompletableFuture<Boolean> isSame(ClusterCall call, Wish wish, ErasureScope first) {
+  private CompletableFuture<Boolean> isSame(ClusterCall call, RequestBody wish, ErasureScope first) {
     if (wish.isOwn()) {
       return CompletableFuture.completedFuture(first.equals(ownScope(call)));
     }
@@ -142,11 +142,11 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
         .thenApply(found -> Reply.json(202, shown(call, found)));
   }
 
-  private static Wish wish(ClusterCall call) {
-    return call.body(Wish.class);
+  private static RequestBody wish(ClusterCall call) {
+    return call.body(RequestBody.class);
   }
 
-  private CompletableFuture<ErasureScope> scope(ClusterCall call, Wish wish) {
+  private CompletableFuture<ErasureScope> scope(ClusterCall call, RequestBody wish) {
     if (!wish.isOwn()) {
       operators.require(call);
       return call.ask(wish.toQuery()).thenApply(seen -> seen.answer().scope());
@@ -190,7 +190,7 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
     }
     return force(call, scope)
         .thenCompose(done -> call.readBack(query(call, idOf(call))))
-        .thenApply(ClusterCall.Seen::answer);
+        .thenApply(ClusterCall.QueryResult::answer);
   }
 
   private static CompletableFuture<Void> force(ClusterCall call, ErasureScope scope) {

@@ -24,13 +24,13 @@ record ErasurePreviewApi(CallHandler calls, OperatorPermissions operators) {
     router.get("/v1/erasure-preview", this::show, "account", "orderIds", "wholeCustomer");
   }
 
-  private record Whose(String id, String name, Role role) {}
+  private record AffectedAccount(String id, String name, Role role) {}
 
-  private record Shown(Whose account, int orders, boolean moreOrders) {
+  private record Shown(AffectedAccount account, int orders, boolean moreOrders) {
     static Shown of(ErasureQuery.Preview found) {
       Account account = found.account();
       return new Shown(
-          account == null ? null : new Whose(account.id(), account.name(), account.role()),
+          account == null ? null : new AffectedAccount(account.id(), account.name(), account.role()),
           found.orders(),
           found.moreOrders());
     }

@@ -57,7 +57,7 @@ public final class WatchApi {
   }
 
   /** Checks that the caller may watch an order or list, and returns what to watch. */
-  private interface Wish extends Function<ClusterCall, CompletableFuture<Watch>> {}
+  private interface WatchResolver extends Function<ClusterCall, CompletableFuture<Watch>> {}
 
   public void addTo(Router router) {
     router
@@ -108,7 +108,7 @@ public final class WatchApi {
   }
 
   /** A refusal names the watch, so that a client with several knows which one to drop. */
-  private Wish named(String name) {
+  private WatchResolver named(String name) {
     return call ->
         CompletableFuture.completedFuture(call)
             .thenCompose(same -> watch(call, name))
@@ -150,15 +150,15 @@ public final class WatchApi {
     return new WatchTarget.KitchenBoard(PathIds.restaurant(restaurantId), status, WatchTarget.LIST_MAX);
   }
 
-  private CompletableFuture<Reply> open(ApiRequest request, List<Wish> wishes) {
+  private CompletableFuture<Reply> open(ApiRequest request, List<WatchResolver> wishes) {
     request.giveUpPlace();
     return openings.enter(() -> calls.answer(request, call -> open(call, wishes)));
   }
 
-  private CompletableFuture<Reply> open(ClusterCall call, List<Wish> wishes) {
+  private CompletableFuture<Reply> open(ClusterCall call, List<WatchResolver> wishes) {
     List<Watch> watches = new ArrayList<>();
     CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);
-    for (Wish wish : wishes) {
+    for (WatchResolver wish : wishes) {
       checked = checked.thenCompose(before -> wish.apply(call)).thenAccept(watches::add);
     }
     return checked.thenApply(

@@ -37,8 +37,8 @@ record EmailApi(CallHandler calls, MailKeys keys) {
         .post("/v1/email/confirmation", calls.firstWrite(this::askToConfirm));
   }
 
-  record Given(String email) {
-    Given {
+  record EmailRequest(String email) {
+    EmailRequest {
       Bounds.present("email", email);
       try {
         email = EmailParser.parse(email);
@@ -57,14 +57,14 @@ record EmailApi(CallHandler calls, MailKeys keys) {
    * @param keptBack null unless the last mail to this address has not gone
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Shown(boolean mailIsOn, String email, boolean confirmed, KeptBack keptBack) {}
+  private record Shown(boolean mailIsOn, String email, boolean confirmed, UnsentMail keptBack) {}
 
-  private record KeptBack(UnsentReason cause, String detail, String at) {}
+  private record UnsentMail(UnsentReason cause, String detail, String at) {}
 
   static CompletableFuture<MailQuery.FoundRecipient> find(ClusterCall call, String person) {
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(ready -> call.ask(new MailQuery.GetRecipient(person)))
-        .thenApply(ClusterCall.Seen::answer);
+        .thenApply(ClusterCall.QueryResult::answer);
   }
 
   static MailQuery.FoundRecipient requireOn(MailQuery.FoundRecipient found) {
@@ -76,7 +76,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
 
   /** Makes the body's address the caller's own, and asks for a mail to it. */
   CompletableFuture<Void> mail(ClusterCall call, boolean isTest) {
-    String email = call.body(Given.class).email();
+    String email = call.body(EmailRequest.class).email();
     HashedRecipient to = new HashedRecipient(person(call), keys.hashes(email), network(call));
     return own(call)
         .thenApply(EmailApi::requireOn)
@@ -90,7 +90,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
   }
 
   private CompletableFuture<Reply> set(ClusterCall call) {
-    String email = call.body(Given.class).email();
+    String email = call.body(EmailRequest.class).email();
     return own(call)
         .thenCompose(before -> write(call, before, email))
         .thenCompose(written -> CallerOpenOrders.tell(call))
@@ -151,7 +151,7 @@ record EmailApi(CallHandler calls, MailKeys keys) {
             own.lastKeptBack(keys)
                 .map(
                     last ->
-                        new KeptBack(
+                        new UnsentMail(
                             last.hindrance(),
                             last.hindrance().words(),
                             Rfc3339.ofMillis(last.atMillis())))

@@ -35,8 +35,8 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
         .post("/v1/mail-links/stop", calls.firstWrite(this::stop));
   }
 
-  record Look(String secret) {
-    Look {
+  record OrderLinkRequest(String secret) {
+    OrderLinkRequest {
       Bounds.required("secret", secret, SECRET_CHARS_MAX);
     }
 
@@ -49,8 +49,8 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   /**
    * @param password that of the account, if the address is an account's
    */
-  record Confirm(String secret, String password) {
-    Confirm {
+  record ConfirmRequest(String secret, String password) {
+    ConfirmRequest {
       Bounds.required("secret", secret, SECRET_CHARS_MAX);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
     }
@@ -61,8 +61,8 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
     }
   }
 
-  record Stop(String secret, @JsonProperty(required = true) boolean stopped) {
-    Stop {
+  record UnsubscribeRequest(String secret, @JsonProperty(required = true) boolean stopped) {
+    UnsubscribeRequest {
       Bounds.required("secret", secret, SECRET_CHARS_MAX);
     }
 
@@ -73,7 +73,7 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   }
 
   private CompletableFuture<Reply> order(ClusterCall call) {
-    String secret = call.body(Look.class).secret();
+    String secret = call.body(OrderLinkRequest.class).secret();
     String orderId = subjectOf(secret);
     require(MailKeys.isSame(keys.orderSecret(orderId), secret));
     return call.whenOn(FeatureLevel.SIXTH)
@@ -90,7 +90,7 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   }
 
   private CompletableFuture<Reply> confirm(ClusterCall call) {
-    Confirm body = call.body(Confirm.class);
+    ConfirmRequest body = call.body(ConfirmRequest.class);
     String person = subjectOf(body.secret());
     return EmailApi.find(call, person)
         .thenApply(MailQuery.FoundRecipient::recipient)
@@ -125,7 +125,7 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   }
 
   private CompletableFuture<Reply> stop(ClusterCall call) {
-    Stop body = call.body(Stop.class);
+    UnsubscribeRequest body = call.body(UnsubscribeRequest.class);
     String mailbox = subjectOf(body.secret());
     require(MailKeys.isSame(keys.stopSecret(mailbox), body.secret()));
     SetMailOptOut operation = new SetMailOptOut(mailbox, body.stopped());

@@ -23,14 +23,14 @@ record PasswordResetApi(CallHandler calls, MailKeys keys) {
     router.post("/v1/password-resets", calls.firstWrite(this::ask));
   }
 
-  record Wanted(String name) {
-    Wanted {
+  record ResetRequest(String name) {
+    ResetRequest {
       Bounds.required("name", name, Bounds.NAME_CHARS);
     }
   }
 
   private CompletableFuture<Reply> ask(ClusterCall call) {
-    Wanted body = call.body(Wanted.class);
+    ResetRequest body = call.body(ResetRequest.class);
     String linkId = OneTimeLink.idOf(keys.resetSecret(AccountMail.taskId(call.callId())));
     return EmailApi.own(call)
         .thenApply(EmailApi::requireOn)

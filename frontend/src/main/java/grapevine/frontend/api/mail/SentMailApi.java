@@ -64,7 +64,7 @@ record SentMailApi(CallHandler calls, OperatorPermissions operators, EmailApi em
         .thenApply(SentMailApi::page);
   }
 
-  private static Reply page(ClusterCall.Seen<MailQuery.FoundMails> seen) {
+  private static Reply page(ClusterCall.QueryResult<MailQuery.FoundMails> seen) {
     return Reply.json(200, Map.of("items", seen.answer().mails().stream().map(Shown::of).toList()));
   }
 }

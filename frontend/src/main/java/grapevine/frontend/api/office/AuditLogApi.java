@@ -26,47 +26,47 @@ record AuditLogApi(CallHandler calls, OperatorPermissions operators) {
 
   private record Page(List<Shown> items, String nextCursor) {}
 
-  private enum Doer {
+  private enum ActorKind {
     ACCOUNT,
     CREDENTIAL,
     CLUSTER
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record By(Doer kind, String id, String name) {}
+  private record ShownActor(ActorKind kind, String id, String name) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Named(String id, String name) {
-    static Named of(String id, String name) {
-      return id == null ? null : new Named(id, name);
+  private record NamedReference(String id, String name) {
+    static NamedReference of(String id, String name) {
+      return id == null ? null : new NamedReference(id, name);
     }
   }
 
-  private record Numbered(String id, String number) {}
+  private record OrderReference(String id, String number) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
       String id,
       String at,
       AuditedAction.Kind kind,
-      By by,
-      Named account,
-      Named restaurant,
-      Numbered order,
+      ShownActor by,
+      NamedReference account,
+      NamedReference restaurant,
+      OrderReference order,
       Map<String, JsonNode> details) {
     static Shown of(OfficeQuery.NamedAuditEntry found) {
       AuditEntry entry = found.entry();
       AuditedAction deed = entry.deed();
-      Doer nobody = deed.kind() == AuditedAction.Kind.RETENTION ? Doer.CLUSTER : Doer.CREDENTIAL;
+      ActorKind nobody = deed.kind() == AuditedAction.Kind.RETENTION ? ActorKind.CLUSTER : ActorKind.CREDENTIAL;
       String orderId = deed.orderId();
       return new Shown(
           found.id(),
           Rfc3339.ofMillis(entry.atMillis()),
           deed.kind(),
-          new By(entry.by() == null ? nobody : Doer.ACCOUNT, entry.by(), found.byName()),
-          Named.of(deed.accountId(), found.accountName()),
-          Named.of(deed.restaurantId(), found.restaurantName()),
-          orderId == null ? null : new Numbered(orderId, OrderNumber.of(orderId)),
+          new ShownActor(entry.by() == null ? nobody : ActorKind.ACCOUNT, entry.by(), found.byName()),
+          NamedReference.of(deed.accountId(), found.accountName()),
+          NamedReference.of(deed.restaurantId(), found.restaurantName()),
+          orderId == null ? null : new OrderReference(orderId, OrderNumber.of(orderId)),
           deed.details());
     }
   }

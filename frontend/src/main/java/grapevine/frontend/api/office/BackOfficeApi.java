@@ -88,14 +88,14 @@ public record BackOfficeApi(CallHandler calls, OperatorPermissions operators) {
   }
 
   private <A extends Answer> CompletableFuture<Reply> answer(
-      ApiRequest request, OfficeQuery<A> query, Function<ClusterCall.Seen<A>, Object> body) {
+      ApiRequest request, OfficeQuery<A> query, Function<ClusterCall.QueryResult<A>, Object> body) {
     return calls.answer(
         request,
         operators.office(
             call -> call.ask(query).thenApply(seen -> Reply.json(200, body.apply(seen)))));
   }
 
-  private static Orders shown(ClusterCall.Seen<OfficeQuery.OrderResults> seen) {
+  private static Orders shown(ClusterCall.QueryResult<OfficeQuery.OrderResults> seen) {
     OfficeQuery.OrderResults found = seen.answer();
     return new Orders(
         OrderResponse.of(found.page(), seen.durability()), found.looked(), found.restaurantsLeft());

@@ -40,15 +40,15 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
         .post("/v1/office/comparisons", calls.write(this::compareNow));
   }
 
-  record TickRequest(String orderId, String caseId) {
-    TickRequest {
+  record ResolveRequest(String orderId, String caseId) {
+    ResolveRequest {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);
       Bounds.required("caseId", caseId, Bounds.NOTE_CHARS);
     }
   }
 
-  record CompareRequest(String account) {
-    CompareRequest {
+  record ReconcileRequest(String account) {
+    ReconcileRequest {
       Bounds.present("account", account);
       Bounds.optional("account", account, Bounds.NOTE_CHARS);
     }
@@ -64,7 +64,7 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Troubled(
+  private record OrderWithProblems(
       String orderId,
       String number,
       String restaurantId,
@@ -72,8 +72,8 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
       long unpaidPence,
       String since,
       List<Case> cases) {
-    static Troubled of(OfficeQuery.OrderWithIssues found) {
-      return new Troubled(
+    static OrderWithProblems of(OfficeQuery.OrderWithIssues found) {
+      return new OrderWithProblems(
           found.orderId(),
           OrderNumber.of(found.orderId()),
           found.restaurantId(),
@@ -148,13 +148,13 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
     return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> call.show(query, PaymentProblemsApi::shown));
   }
 
-  private static Page<Troubled> shown(OfficeQuery.FoundPaymentIssues found) {
-    return new Page<>(found.items().stream().map(Troubled::of).toList(), found.nextCursor());
+  private static Page<OrderWithProblems> shown(OfficeQuery.FoundPaymentIssues found) {
+    return new Page<>(found.items().stream().map(OrderWithProblems::of).toList(), found.nextCursor());
   }
 
   /** Somebody else may have been quicker, so the answer is the list as it is now. */
   private static CompletableFuture<Reply> tickOff(ClusterCall call, String restaurantId) {
-    TickRequest body = call.body(TickRequest.class);
+    ResolveRequest body = call.body(ResolveRequest.class);
     if (body.caseId().startsWith(PaymentIssue.Kind.OWED + "/")) {
       throw ProblemCode.NOT_ALLOWED.refused(
           "The customer is owed this money. Pay it back, and mark the refund as repaid.");
@@ -183,7 +183,7 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
 
   private CompletableFuture<Reply> compareNow(ClusterCall call) {
     operators.require(call);
-    CompareRequest body = call.body(CompareRequest.class);
+    ReconcileRequest body = call.body(ReconcileRequest.class);
     StartReconciliation now = new StartReconciliation(body.account(), calls.nowMillis());
     return call.force(call.callId(), call.requestHash(body), now)
         .thenApply(

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -23,16 +23,16 @@ final class OpenOrders {
   private OpenOrders() {}
 
   /** {@link ClusterCall#ask} before a change, and {@link ClusterCall#readBack} after it. */
-  interface Asking {
-    CompletableFuture<Seen<OrderQuery.FoundOrders>> ask(OrderQuery.ListKitchenOrders query);
+  interface QueryMethod {
+    CompletableFuture<QueryResult<OrderQuery.FoundOrders>> ask(OrderQuery.ListKitchenOrders query);
   }
 
-  static CompletableFuture<List<Order>> of(String restaurantId, Asking asking) {
+  static CompletableFuture<List<Order>> of(String restaurantId, QueryMethod asking) {
     return read(restaurantId, asking, null, new ArrayList<>());
   }
 
   private static CompletableFuture<List<Order>> read(
-      String restaurantId, Asking asking, String cursor, List<Order> found) {
+      String restaurantId, QueryMethod asking, String cursor, List<Order> found) {
     return asking
         .ask(new OrderQuery.ListKitchenOrders(restaurantId, CHECKED, true, Query.MAX_LIMIT, cursor))
         .thenCompose(

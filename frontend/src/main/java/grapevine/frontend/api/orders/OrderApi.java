@@ -53,7 +53,7 @@ public final class OrderApi {
             seen -> Reply.json(200, OrderResponse.changed(seen.answer().order(), seen.durability())));
   }
 
-  public static Reply unchanged(ClusterCall.Seen<OrderQuery.FoundOrder> seen) {
+  public static Reply unchanged(ClusterCall.QueryResult<OrderQuery.FoundOrder> seen) {
     return Reply.json(200, OrderResponse.of(seen.answer().order(), seen.durability()));
   }
 

@@ -5,7 +5,7 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.ReadRetry;
@@ -62,7 +62,7 @@ record OrderCommandApi(CallHandler calls) {
   }
 
   private CompletableFuture<Reply> decide(
-      ClusterCall call, Command command, Seen<OrderQuery.FoundOrder> seen) {
+      ClusterCall call, Command command, QueryResult<OrderQuery.FoundOrder> seen) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
     if (isDeclined(command.kind, found)) {

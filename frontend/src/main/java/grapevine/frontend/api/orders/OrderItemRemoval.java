@@ -1,7 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -54,7 +54,7 @@ final class OrderItemRemoval {
   }
 
   private static CompletableFuture<Reply> shorten(
-      ClusterCall call, Body body, Seen<OrderQuery.FoundOrder> seen) {
+      ClusterCall call, Body body, QueryResult<OrderQuery.FoundOrder> seen) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
     boolean isCorrection = OrderCommandApi.isCorrection(call, found);

@@ -3,7 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Problem;
@@ -65,7 +65,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private CompletableFuture<Reply> checkPrice(
-      ClusterCall call, OrderPlacement placement, Seen<OrderQuery.PreparedOrder> seen) {
+      ClusterCall call, OrderPlacement placement, QueryResult<OrderQuery.PreparedOrder> seen) {
     OrderQuery.PreparedOrder prepared = seen.answer();
     quotes.put(call, placement.basket(), prepared, placement.atMillis());
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
@@ -78,7 +78,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   }
 
   private CompletableFuture<Reply> carryOut(
-      ClusterCall call, OrderPlacement placement, Seen<OrderQuery.PreparedOrder> seen) {
+      ClusterCall call, OrderPlacement placement, QueryResult<OrderQuery.PreparedOrder> seen) {
     OrderQuery.PreparedOrder prepared = seen.answer();
     if (prepared.existing() != null) {
       requireSameRequest(placement, prepared);
@@ -187,7 +187,7 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
         .thenApply(seen -> readBack(facts, seen));
   }
 
-  private static Reply readBack(PlaceOrder facts, Seen<OrderQuery.FoundOrder> seen) {
+  private static Reply readBack(PlaceOrder facts, QueryResult<OrderQuery.FoundOrder> seen) {
     Order order = seen.answer().order();
     boolean isThisTry = order.placedAt().equals(Rfc3339.ofMillis(facts.placedAtMillis()));
     return isThisTry ? created(order, seen.durability()) : replayed(order, seen.durability());

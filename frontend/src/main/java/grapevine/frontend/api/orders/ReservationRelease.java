@@ -30,7 +30,7 @@ final class ReservationRelease {
   }
 
   private static CompletableFuture<Void> adjust(
-      ClusterCall call, OrderQuery.GetAdjustment query, ClusterCall.Seen<Answer> seen, int pauses) {
+      ClusterCall call, OrderQuery.GetAdjustment query, ClusterCall.QueryResult<Answer> seen, int pauses) {
     OrderQuery.FoundAdjustment found = ClusterCall.understood(query, seen).answer();
     AdjustReservation adjustment = found.adjustment();
     if (found.isReady()) {

@@ -6,7 +6,7 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.PathIds;
@@ -67,7 +67,7 @@ record SlotApi(CallHandler calls, OperatorPermissions operators) {
     }
   }
 
-  private record Limited(String restaurantId, Integer perQuarter) {}
+  private record LimitResponse(String restaurantId, Integer perQuarter) {}
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
@@ -87,7 +87,7 @@ record SlotApi(CallHandler calls, OperatorPermissions operators) {
         call ->
             call.whenOn(FeatureLevel.ABOVE_FIRST)
                 .thenCompose(ready -> call.ask(query))
-                .thenApply(Seen::answer)
+                .thenApply(QueryResult::answer)
                 .thenApply(
                     found ->
                         new Day(restaurantId, date.toString(), found.perQuarter(), found.slots()))
@@ -126,7 +126,7 @@ record SlotApi(CallHandler calls, OperatorPermissions operators) {
         .thenCompose(
             counted ->
                 ForcedCall.decide(call, body, new SetSlotCapacity(restaurantId, body.perQuarter())))
-        .thenApply(done -> Reply.json(200, new Limited(restaurantId, body.perQuarter())));
+        .thenApply(done -> Reply.json(200, new LimitResponse(restaurantId, body.perQuarter())));
   }
 
   /** Orders that were placed without a limit have no place yet. None is counted twice. */

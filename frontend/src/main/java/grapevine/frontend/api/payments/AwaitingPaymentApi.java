@@ -3,7 +3,7 @@ package grapevine.frontend.api.payments;
 import grapevine.common.LruMaps;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.ReadRetry;
@@ -45,8 +45,8 @@ final class AwaitingPaymentApi {
         .post("/v1/orders/{id}/payment/check", calls.endpoint(this::check));
   }
 
-  record AtDoor(PaymentMethod method) {
-    AtDoor {
+  record PayAtDoorRequest(PaymentMethod method) {
+    PayAtDoorRequest {
       if (method == null || method == PaymentMethod.ONLINE) {
         throw new IllegalArgumentException("method must be CASH or CARD_AT_DOOR");
       }
@@ -54,12 +54,12 @@ final class AwaitingPaymentApi {
   }
 
   private static CompletableFuture<Reply> payAtDoor(ClusterCall call) {
-    AtDoor body = call.body(AtDoor.class);
+    PayAtDoorRequest body = call.body(PayAtDoorRequest.class);
     return own(call).thenCompose(seen -> payAtDoor(call, body, seen));
   }
 
   private static CompletableFuture<Reply> payAtDoor(
-      ClusterCall call, AtDoor body, Seen<OrderQuery.FoundOrder> seen) {
+      ClusterCall call, PayAtDoorRequest body, QueryResult<OrderQuery.FoundOrder> seen) {
     Order order = seen.answer().order();
     if (order.payment() != null && order.payment().method() == body.method()) {
       return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
@@ -107,7 +107,7 @@ final class AwaitingPaymentApi {
             });
   }
 
-  private static CompletableFuture<Seen<OrderQuery.FoundOrder>> own(ClusterCall call) {
+  private static CompletableFuture<QueryResult<OrderQuery.FoundOrder>> own(ClusterCall call) {
     return ReadRetry.ask(call, OrderApi.query(call), found -> false)
         .thenApply(
             seen -> {

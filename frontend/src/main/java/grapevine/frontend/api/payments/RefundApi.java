@@ -40,8 +40,8 @@ record RefundApi(CallHandler calls) {
   /**
    * @param pence null for all that is left
    */
-  record Wish(Long pence, String reason) {
-    Wish {
+  record RefundRequest(Long pence, String reason) {
+    RefundRequest {
       if (pence != null) {
         Bounds.number("pence", pence, 1, Bounds.PENCE);
       }
@@ -50,7 +50,7 @@ record RefundApi(CallHandler calls) {
   }
 
   private static CompletableFuture<Reply> refund(ClusterCall call) {
-    Wish wish = call.body(Wish.class);
+    RefundRequest wish = call.body(RefundRequest.class);
     return order(call)
         .thenCompose(
             order ->
@@ -68,7 +68,7 @@ record RefundApi(CallHandler calls) {
             });
   }
 
-  private static RefundOrder toOperation(ClusterCall call, Wish wish, Order order) {
+  private static RefundOrder toOperation(ClusterCall call, RefundRequest wish, Order order) {
     String id = call.callId().hex();
     // A retry must get its first answer, although nothing may be left by now.
     long left = find(order, id).map(OrderPayment.Refunded::pence).orElseGet(order::refundablePence);

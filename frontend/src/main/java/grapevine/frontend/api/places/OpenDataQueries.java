@@ -3,7 +3,7 @@ package grapevine.frontend.api.places;
 import grapevine.common.LruMaps;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.places.PlaceQuery;
@@ -44,13 +44,13 @@ public final class OpenDataQueries {
   }
 
   /** Returns the best answer so far, and never an {@link Answer.Awaiting}. */
-  public <A extends Answer> CompletableFuture<Seen<A>> ask(ClusterCall call, Query<A> query) {
+  public <A extends Answer> CompletableFuture<QueryResult<A>> ask(ClusterCall call, Query<A> query) {
     return call.askOpen(query).thenCompose(first -> best(call, query, first));
   }
 
   /** The same, when the query has been answered once. */
-  public <A extends Answer> CompletableFuture<Seen<A>> best(
-      ClusterCall call, Query<A> query, Seen<Answer> first) {
+  public <A extends Answer> CompletableFuture<QueryResult<A>> best(
+      ClusterCall call, Query<A> query, QueryResult<Answer> first) {
     return better(call, query, first).thenApply(seen -> ClusterCall.understood(query, seen));
   }
 
@@ -66,8 +66,8 @@ public final class OpenDataQueries {
                     : Optional.of(ClusterCall.understood(query, seen).answer().place()));
   }
 
-  private CompletableFuture<Seen<Answer>> better(
-      ClusterCall call, Query<?> query, Seen<Answer> first) {
+  private CompletableFuture<QueryResult<Answer>> better(
+      ClusterCall call, Query<?> query, QueryResult<Answer> first) {
     if (!(first.answer() instanceof Answer.Awaiting awaiting)) {
       return CompletableFuture.completedFuture(first);
     }
@@ -78,8 +78,8 @@ public final class OpenDataQueries {
     return again(call, query, first, until).whenComplete((seen, failure) -> places.release());
   }
 
-  private CompletableFuture<Seen<Answer>> again(
-      ClusterCall call, Query<?> query, Seen<Answer> last, long untilNanos) {
+  private CompletableFuture<QueryResult<Answer>> again(
+      ClusterCall call, Query<?> query, QueryResult<Answer> last, long untilNanos) {
     if (untilNanos - clock.nanos() <= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
       return CompletableFuture.completedFuture(last);
     }

@@ -68,7 +68,7 @@ final class MenuFileApi {
       ImportReport reading) {}
 
   /** The options of a menu import. */
-  private record Wanted(PriceUnit prices, boolean replaces, ImportOverrides corrections) {
+  private record ImportOptions(PriceUnit prices, boolean replaces, ImportOverrides corrections) {
     /** Without corrections it is the text of earlier releases, so a retry may reach either. */
     String asText() {
       String text = "Wanted[prices=" + prices + ", replaces=" + replaces + "]";
@@ -79,8 +79,8 @@ final class MenuFileApi {
   private CompletableFuture<Reply> read(ApiRequest request) {
     QueryParameters parameters = request.parameters();
 
-    Wanted wanted =
-        new Wanted(prices(parameters), parameters.flag("replace"), corrections(parameters));
+    ImportOptions wanted =
+        new ImportOptions(prices(parameters), parameters.flag("replace"), corrections(parameters));
     boolean isDryRun = parameters.flag("dryRun");
     IdempotencyKey key = isDryRun ? IdempotencyKey.ofOrFresh(request) : IdempotencyKey.of(request);
     return calls.answer(
@@ -124,7 +124,7 @@ final class MenuFileApi {
   }
 
   private CompletableFuture<Reply> save(
-      ClusterCall call, RestaurantConfiguration kitchen, MenuImport file, Wanted wanted) {
+      ClusterCall call, RestaurantConfiguration kitchen, MenuImport file, ImportOptions wanted) {
     if (file.refused() != null) {
       throw refusal(file.refused().name(), whatToDo(file.refused())).refused();
     }

@@ -17,25 +17,25 @@ record OpeningHoursParserApi(CallHandler calls) {
     router.post("/v1/hours/reading", calls.endpoint(OpeningHoursParserApi::answer));
   }
 
-  record Typed(String line) {
-    Typed {
+  record ParseRequest(String line) {
+    ParseRequest {
       Bounds.required("line", line, Bounds.TEXT_CHARS);
     }
   }
 
   /** The result of parsing: either the opening hours or the reason why parsing failed. The other field is null. */
-  private record Reading(Map<String, List<List<String>>> hours, String issue) {}
+  private record ParseResult(Map<String, List<List<String>>> hours, String issue) {}
 
   private static CompletableFuture<Reply> answer(ClusterCall call) {
-    return CompletableFuture.completedFuture(Reply.json(200, read(call.body(Typed.class).line())));
+    return CompletableFuture.completedFuture(Reply.json(200, read(call.body(ParseRequest.class).line())));
   }
 
-  private static Reading read(String line) {
+  private static ParseResult read(String line) {
     try {
-      return new Reading(
+      return new ParseResult(
           new RestaurantSettingsRequest.Hours(line, null, null).onto(OpeningHours.never()).toTemplate(), null);
     } catch (RequestRefused refused) {
-      return new Reading(null, refused.problem().detail());
+      return new ParseResult(null, refused.problem().detail());
     }
   }
 }

@@ -42,7 +42,7 @@ record VatApi(CallHandler calls) {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Dish(String id, String category, String name, Integer percent) {}
 
-  private record Stated(RestaurantConfiguration kitchen, Vat vat) {
+  private record VatSettings(RestaurantConfiguration kitchen, Vat vat) {
     Reply reply() {
       List<Dish> dishes =
           MenuSorting.byHeading(kitchen.dishes(), ConfiguredDish::category).values().stream()
@@ -63,7 +63,7 @@ record VatApi(CallHandler calls) {
   }
 
   private static CompletableFuture<Reply> show(ClusterCall call) {
-    return stated(call).thenApply(Stated::reply);
+    return stated(call).thenApply(VatSettings::reply);
   }
 
   private static CompletableFuture<Reply> change(ClusterCall call) {
@@ -76,11 +76,11 @@ record VatApi(CallHandler calls) {
                       body, new SetVat(now.kitchen.restaurantId(), vat, call.nowMillis()))
                   .thenCompose(
                       done -> call.readBack(new RestaurantQuery.GetVat(now.kitchen.restaurantId())))
-                  .thenApply(seen -> new Stated(now.kitchen, seen.answer().vat()).reply());
+                  .thenApply(seen -> new VatSettings(now.kitchen, seen.answer().vat()).reply());
             });
   }
 
-  private static CompletableFuture<Stated> stated(ClusterCall call) {
+  private static CompletableFuture<VatSettings> stated(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
     return CallerPermissions.require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
@@ -88,6 +88,6 @@ record VatApi(CallHandler calls) {
         .thenCompose(
             kitchen ->
                 call.ask(new RestaurantQuery.GetVat(id))
-                    .thenApply(seen -> new Stated(kitchen, seen.answer().vat())));
+                    .thenApply(seen -> new VatSettings(kitchen, seen.answer().vat())));
   }
 }

@@ -42,6 +42,6 @@ public final class InitialShopAddress {
     Hash128 callId = Hash128.of("grapevine/first-address/1", Json.bytes(first));
     return call.force(callId, callId, first)
         .thenCompose(ruled -> call.ask(new ShopQuery.GetShop(id)))
-        .thenApply(ClusterCall.Seen::answer);
+        .thenApply(ClusterCall.QueryResult::answer);
   }
 }

@@ -47,7 +47,7 @@ record ShopManifest(CallHandler calls) {
     CompletableFuture<ShopQuery.FoundShop> found =
         call.level() < FeatureLevel.SIXTH
             ? ShopApi.plain(call, id)
-            : call.ask(new ShopQuery.GetShop(id)).thenApply(ClusterCall.Seen::answer);
+            : call.ask(new ShopQuery.GetShop(id)).thenApply(ClusterCall.QueryResult::answer);
     return found.thenCompose(
         shop ->
             call.ask(new RestaurantQuery.GetRestaurant(id, 0))

@@ -87,7 +87,7 @@ public final class ShopPages {
     if (call.level() < FeatureLevel.SIXTH) {
       return ShopApi.plain(call, ShopSlug.idIn(address));
     }
-    return call.ask(new ShopQuery.FindShop(address)).thenApply(ClusterCall.Seen::answer);
+    return call.ask(new ShopQuery.FindShop(address)).thenApply(ClusterCall.QueryResult::answer);
   }
 
   private CompletableFuture<WebFile> page(ClusterCall call, ShopQuery.FoundShop found) {

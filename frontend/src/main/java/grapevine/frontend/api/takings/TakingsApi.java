@@ -101,7 +101,7 @@ public record TakingsApi(CallHandler calls) {
         request,
         call -> {
           CallerPermissions.requireAccount(call);
-          Found found = new Found(wanted);
+          MatchCollector found = new MatchCollector(wanted);
           return new PastOrders(call, restaurantId)
               .read(start, found)
               .thenApply(done -> Reply.json(200, new OrderResponse.Page(found.items, found.next)));
@@ -109,13 +109,13 @@ public record TakingsApi(CallHandler calls) {
   }
 
   /** Collects matches until a page is full, or enough orders were searched. */
-  private static final class Found implements PastOrders.Reader {
+  private static final class MatchCollector implements PastOrders.Reader {
     private final OrderSearch wanted;
     private final List<OrderResponse> items = new ArrayList<>();
     private String next;
     private int searched;
 
-    Found(OrderSearch wanted) {
+    MatchCollector(OrderSearch wanted) {
       this.wanted = wanted;
     }
 

@@ -6,7 +6,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.Paging;
@@ -163,7 +163,7 @@ public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
       ClusterCall call, ListVouchers query) {
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(ready -> call.ask(query))
-        .thenApply(Seen::answer);
+        .thenApply(QueryResult::answer);
   }
 
   /**
@@ -172,7 +172,7 @@ public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
    * level 6, two such codes that are issued in the same moment can both succeed; then each is found
    * by its exact spelling.
    */
-  private static void requireFree(String code, Optional<Seen<GetVoucher.FoundVoucher>> known) {
+  private static void requireFree(String code, Optional<QueryResult<GetVoucher.FoundVoucher>> known) {
     boolean isTaken =
         known.isPresent()
             && (known.get().answer().builtIn() || !known.get().answer().code().equals(code));

@@ -25,8 +25,8 @@ record WebhookAllowlistApi(CallHandler calls, OperatorPermissions operators) {
     router.get(PATH, calls.endpoint(this::show)).put(PATH, calls.firstRepeatableWrite(this::set));
   }
 
-  record Exceptions(List<String> addresses) {
-    Exceptions {
+  record Allowlist(List<String> addresses) {
+    Allowlist {
       Bounds.present("addresses", addresses);
       addresses = Bounds.list("addresses", addresses, SetAddressAllowlist.COUNT_MAX);
     }
@@ -39,12 +39,12 @@ record WebhookAllowlistApi(CallHandler calls, OperatorPermissions operators) {
             ready ->
                 call.show(
                     new WebhookQuery.GetAddressAllowlist(),
-                    found -> new Exceptions(found.addresses())));
+                    found -> new Allowlist(found.addresses())));
   }
 
   private CompletableFuture<Reply> set(ClusterCall call) {
     operators.require(call);
-    List<String> typed = call.body(Exceptions.class).addresses;
+    List<String> typed = call.body(Allowlist.class).addresses;
     Set<String> clean = new LinkedHashSet<>();
     for (int i = 0; i < typed.size(); i++) {
       try {
@@ -57,6 +57,6 @@ record WebhookAllowlistApi(CallHandler calls, OperatorPermissions operators) {
     SetAddressAllowlist operation = new SetAddressAllowlist(List.copyOf(clean));
     return ForcedCall.decide(call, operation, operation)
         .thenCompose(done -> call.readBack(new WebhookQuery.GetAddressAllowlist()))
-        .thenApply(seen -> Reply.json(200, new Exceptions(seen.answer().addresses())));
+        .thenApply(seen -> Reply.json(200, new Allowlist(seen.answer().addresses())));
   }
 }

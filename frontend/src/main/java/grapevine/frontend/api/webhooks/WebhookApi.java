@@ -54,8 +54,8 @@ public record WebhookApi(CallHandler calls, OperatorPermissions operators, Webho
    * @param restaurantId null for all restaurants
    * @param types null for all
    */
-  record Wanted(String restaurantId, String url, List<EventType> types) {
-    Wanted {
+  record WebhookRequest(String restaurantId, String url, List<EventType> types) {
+    WebhookRequest {
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       url = Bounds.required("url", url, Webhook.URL_CHARS_MAX).strip();
       if (types != null && types.isEmpty()) {
@@ -69,8 +69,8 @@ public record WebhookApi(CallHandler calls, OperatorPermissions operators, Webho
     }
   }
 
-  record Switch(Boolean on) {
-    Switch {
+  record EnableRequest(Boolean on) {
+    EnableRequest {
       Bounds.present("on", on);
     }
   }
@@ -100,7 +100,7 @@ public record WebhookApi(CallHandler calls, OperatorPermissions operators, Webho
   }
 
   private CompletableFuture<Reply> add(ClusterCall call) {
-    Wanted body = call.body(Wanted.class);
+    WebhookRequest body = call.body(WebhookRequest.class);
     String id = Webhook.idOf(call.callId());
     String by = operators.isOperator(call) ? null : call.viewer().accountId();
     return allowed(call, body.restaurantId)
@@ -130,7 +130,7 @@ public record WebhookApi(CallHandler calls, OperatorPermissions operators, Webho
   }
 
   private CompletableFuture<Reply> turn(ClusterCall call) {
-    Switch body = call.body(Switch.class);
+    EnableRequest body = call.body(EnableRequest.class);
     return own(call)
         .thenApply(WebhookApi::present)
         .thenCompose(

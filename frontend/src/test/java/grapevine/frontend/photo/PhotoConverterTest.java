@@ -179,7 +179,7 @@ class PhotoConverterTest {
             "--x\r\nContent-Disposition: form-data", "form",
             "Dish,Price", "not a JPEG, PNG or WebP")
         .forEach((start, name) -> assertRefused(latin(start), Reason.OTHER_FORMAT, name));
-    assertRefused(CraftedPictures.webp("ANMF", new byte[32]), Reason.OTHER_FORMAT, "moving");
+    assertRefused(CraftedPictures.webp("ANMF", new byte[32]), Reason.OTHER_FORMAT, "animated");
   }
 
   @Test
@@ -195,7 +195,7 @@ class PhotoConverterTest {
   @Test
   void too_many_pixels_are_refused_by_the_header_alone() {
     assertRefused(blownUp(JPEG, 12_000, 9_000, 0), Reason.TOO_MANY_PIXELS, "108 megapixels");
-    assertRefused(claiming(PNG, 100_000, 100_000), Reason.TOO_MANY_PIXELS, "may have 65");
+    assertRefused(claiming(PNG, 100_000, 100_000), Reason.TOO_MANY_PIXELS, "limit for a photo is 65");
     assertRefused(claiming(PNG, 60_000_000, 1), Reason.TOO_MANY_PIXELS, "One side");
     assertRefused(
         blownUp(file(COLOURS, "jpeg", true), 8_000, 6_000, 0),

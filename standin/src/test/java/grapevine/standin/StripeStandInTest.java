@@ -52,7 +52,7 @@ class StripeStandInTest {
   @ParameterizedTest
   @CsvSource({
     "mode=payment, mode=payment&colour=red, parameter_unknown",
-    "mode=payment, mode=payment&mode=payment, or two",
+    "mode=payment, mode=payment&mode=payment, exactly one value",
     "mode=payment, mode=payment&expires_at=1800001799, expires_at",
     "mode=payment, mode=payment&expires_at=1800086401, expires_at",
     "mode=payment, mode=payment&expand[0]=payment, cannot be expanded",

@@ -22,7 +22,7 @@ import java.util.List;
  * benchmark/evening.sh runs this source file with the jars of the clone that it measures, so that
  * each release writes its own tables. First prints the release's feature level.
  *
- * <p>The arguments are a directory for the database, and the backup file. The class {@code Past} of
+ * <p>The arguments are a directory for the database, and the backup file. The class {@code OrderHistoryGenerator} of
  * the benchmark writes the input.
  */
 final class WriteBackup {

@@ -2,7 +2,7 @@ package grapevine.database;
 
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureReplay;
-import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;

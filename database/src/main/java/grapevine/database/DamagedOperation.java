@@ -1,7 +1,7 @@
 package grapevine.database;
 
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;

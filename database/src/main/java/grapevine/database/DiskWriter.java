@@ -1,7 +1,7 @@
 package grapevine.database;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;

@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import grapevine.common.Json;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.erasure.ErasureReplay;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;

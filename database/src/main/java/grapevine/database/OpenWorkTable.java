@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;

@@ -1,12 +1,13 @@
 package grapevine.database;
 
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
-import grapevine.ordering.state.RowsByPerson;
+import grapevine.ordering.erasure.RowsByPerson;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.WorkListUpdater;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.execution.WorkListUpdater;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.WorkListChanges;
 import grapevine.ordering.state.RowsOnDisk;
@@ -176,7 +177,7 @@ final class OpenWorkWriter {
 
   private List<OperationRow> intactRowsOf(CallId order) {
     try {
-      return rowsOfOrder(operations, order, WorkListUpdater.factsOf(order));
+      return rowsOfOrder(operations, order, OrderProgressReader.factsOf(order));
     } catch (RowsOnDisk.Damaged e) {
       return List.of();
     }

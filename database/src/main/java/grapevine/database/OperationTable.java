@@ -1,11 +1,11 @@
 package grapevine.database;
 
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.state.WrittenRows;

@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.state.CommittedState;

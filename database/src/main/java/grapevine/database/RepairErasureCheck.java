@@ -1,9 +1,9 @@
 package grapevine.database;
 
 import grapevine.common.Json;
-import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.util.Optional;

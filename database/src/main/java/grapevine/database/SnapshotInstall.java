@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;

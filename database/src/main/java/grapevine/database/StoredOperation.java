@@ -1,8 +1,8 @@
 package grapevine.database;
 
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;

@@ -21,7 +21,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;

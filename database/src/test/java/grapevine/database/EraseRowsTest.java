@@ -13,7 +13,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.state.RowsByPerson;
+import grapevine.ordering.erasure.RowsByPerson;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;

@@ -8,12 +8,12 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
 import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantKeys;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
@@ -66,7 +66,7 @@ class KitchenReaderTest {
             0,
             FeatureLevel.KNOWN,
             rows);
-    return new RestaurantReader(new CommittedState(WrittenRows.NONE, view), memory, CATALOGUE)
+    return new RestaurantReader(new CommittedState(WrittenRows.NONE, view), memory.restaurants(), CATALOGUE)
         .find(RESTAURANT)
         .orElseThrow()
         .kitchen()

@@ -77,7 +77,7 @@ class LiveDataTest {
     Answer answer = data.answer(find(DURHAM));
     assertThat(answer)
         .isInstanceOfSatisfying(
-            Answer.Awaiting.class,
+            PlaceQuery.Awaiting.class,
             awaiting ->
                 assertThat(awaiting.wants())
                     .containsExactly(PostcodeRequested.now(DURHAM, NOW), AreaRequested.now(TILE, NOW)));
@@ -195,7 +195,7 @@ class LiveDataTest {
     Answer stale = data.answer(find(DURHAM));
     assertThat(stale)
         .isInstanceOfSatisfying(
-            Answer.Awaiting.class,
+            PlaceQuery.Awaiting.class,
             awaiting -> assertThat(awaiting.wants()).containsExactly(AreaRequested.now(TILE, NOW)));
     assertThat(page(stale).items())
         .hasSize(2)
@@ -225,7 +225,7 @@ class LiveDataTest {
     loadDurham(NOW);
     assertThat(data.answer(find(FAR)))
         .isInstanceOfSatisfying(
-            Answer.Awaiting.class,
+            PlaceQuery.Awaiting.class,
             awaiting ->
                 assertThat(awaiting.answer())
                     .isInstanceOfSatisfying(
@@ -254,7 +254,7 @@ class LiveDataTest {
   void live_shows_an_empty_page_in_the_place_of_samples_and_says_so() {
     data.database().askProviders(OpenDataMode.LIVE);
     try (QueryReader live = data.database().newReader()) {
-      Answer.Awaiting unknown = (Answer.Awaiting) answer(live, find(DURHAM));
+      PlaceQuery.Awaiting unknown = (PlaceQuery.Awaiting) answer(live, find(DURHAM));
       assertThat(unknown.answer()).isInstanceOf(Answer.NotFound.class);
       make(postcode(DURHAM, 54.767, -1.573, NOW));
       RestaurantPage empty = page(answer(live, find(DURHAM)));
@@ -270,7 +270,7 @@ class LiveDataTest {
   void ratings_are_wanted_after_a_day_and_nothing_is_degraded_by_that() {
     long day = TimeUnit.DAYS.toMillis(1);
     loadDurham(NOW - day);
-    Answer.Awaiting answer = (Answer.Awaiting) data.answer(find(DURHAM));
+    PlaceQuery.Awaiting answer = (PlaceQuery.Awaiting) data.answer(find(DURHAM));
     assertThat(answer.wants()).containsExactly(RatingsRequested.now(TILE, NOW));
     assertThat(page(answer).degraded()).isFalse();
     try (OpenDataRequests wants = data.database().providerWants()) {
@@ -393,7 +393,7 @@ class LiveDataTest {
   }
 
   private static RestaurantPage page(Answer answer) {
-    Answer now = answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
+    Answer now = answer instanceof PlaceQuery.Awaiting awaiting ? awaiting.answer() : answer;
     return ((RestaurantQuery.FoundRestaurants) now).page();
   }
 

@@ -1,10 +1,11 @@
 package grapevine.database;
 
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.common.Hash128;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReadWatched;
+import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.Role;
@@ -19,13 +20,13 @@ import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.PlaceQuery;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.shops.ShopQuery;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
@@ -97,7 +98,7 @@ final class Looks {
     for (String restaurant : Universe.RESTAURANTS) {
       boards.add(
           new ReadWatched.TargetRequest(
-              new WatchTarget.KitchenBoard(restaurant, WatchTarget.Status.OPEN, LIMIT), List.of()));
+              new WatchTarget.KitchenBoard(restaurant, KitchenFilter.OPEN, LIMIT), List.of()));
     }
     all.add(new ReadWatched(boards, Universe.NOW));
     addOfShops(all);

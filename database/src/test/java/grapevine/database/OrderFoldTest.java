@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;

@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.ordering.orders.OrderProgressReader;
 import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -180,15 +181,15 @@ class OrderMemoryTest {
   }
 
   private Optional<OrderProgress> live(String key) {
-    return rows.reader().newest(state -> state.liveOrder(callId(key)));
+    return rows.reader().newest(state -> new OrderProgressReader(state).live(callId(key)));
   }
 
   private OrderProgress order(String key) {
-    return rows.reader().newest(state -> state.order(callId(key))).orElseThrow();
+    return rows.reader().newest(state -> new OrderProgressReader(state).find(callId(key))).orElseThrow();
   }
 
   private OrderProgress fromRows(String key) {
-    return rows.reader().newest(state -> state.uncached().order(callId(key))).orElseThrow();
+    return rows.reader().newest(state -> new OrderProgressReader(state.uncached()).find(callId(key))).orElseThrow();
   }
 
   private static CallId callId(String key) {

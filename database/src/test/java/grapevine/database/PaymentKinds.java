@@ -1,7 +1,7 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.OutboxTriggers;
+import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;

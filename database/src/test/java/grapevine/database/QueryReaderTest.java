@@ -14,7 +14,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.Order;

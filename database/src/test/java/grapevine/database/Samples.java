@@ -8,7 +8,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;

@@ -9,7 +9,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.Takings;
 import java.lang.management.ManagementFactory;

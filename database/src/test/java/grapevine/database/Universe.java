@@ -4,7 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Session;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.messages.Message;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.protocol.CallId;

@@ -53,7 +53,7 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.metrics.FrontEndMetrics;
 import grapevine.frontend.watch.LiveStreams;
 import grapevine.ordering.accounts.SessionSigner;
-import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import java.util.function.LongSupplier;

@@ -2,8 +2,8 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.DemoIllustrations;
+import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.shops.DemoIllustrations;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import java.io.IOException;

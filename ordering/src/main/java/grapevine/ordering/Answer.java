@@ -2,15 +2,13 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.PermittedSubtypes;
-import grapevine.ordering.places.OpenDataUpdate;
-import java.util.List;
 
 /**
  * What a replica manager answers to a {@link Query}. The wrapper and its type tag stay inside the
  * cluster; clients get the wrapped body, which has API v1's shape.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "a")
-@PermittedSubtypes(Query.class)
+@PermittedSubtypes(Query.Declarations.class)
 public interface Answer {
 
   /** {@code code} is one of API v1's, such as RESTAURANT_UNKNOWN. */
@@ -19,16 +17,4 @@ public interface Answer {
   /** A well-formed question that makes no sense, such as a cursor of another query. */
   record Invalid(String code, String pointer, String detail) implements Answer {}
 
-  /**
-   * An answer from the data that is known now. Providers could be asked for better data, because
-   * this replica manager uses them.
-   *
-   * @param answer any other answer
-   * @param wants the requests to providers, which the front end sends as updates
-   */
-  record Awaiting(Answer answer, List<OpenDataUpdate.DataRequest> wants) implements Answer {
-    public Awaiting {
-      wants = List.copyOf(wants);
-    }
-  }
 }

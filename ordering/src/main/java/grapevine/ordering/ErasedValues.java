@@ -1,7 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.accounts.AccountFacts;
-import grapevine.ordering.erasure.ErasureProgress;
 
 /** What stands where personal data was. It is on disks, so it must never change. */
 public final class ErasedValues {
@@ -15,11 +13,6 @@ public final class ErasedValues {
   public static final long REQUEST_HASH = 0x455241534544L;
 
   private ErasedValues() {}
-
-  /** Grows whenever an erasure has erased its last row. */
-  public static <E extends Exception> long lastTurn(AccountFacts.Source<E> facts) throws E {
-    return ErasureProgress.in(facts).toPurge();
-  }
 
   /** A fact that has this in its field {@code audience} is erased with the person or order. */
   public static String audienceOf(String id) {

@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import grapevine.common.release.FeatureLevel;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.protocol.CallId;
 import java.util.Optional;
@@ -10,12 +11,18 @@ import java.util.Optional;
  */
 public final class ForcedFacts {
 
+  /** The kind of an account's fact. The index lists all of these under one subject. */
+  public static final String ACCOUNT = "account";
+
+  /** The kind of the fact of a claimed delivery. The index lists these by courier. */
+  public static final String CLAIM = "claim";
+
   private ForcedFacts() {}
 
   /**
    * How a call id was decided.
    *
-   * @param audience as in {@link ForcedRules.Outcome}; null is not written
+   * @param audience as in {@code ForcedRules.Outcome}; null is not written
    * @param placedAtMillis of a refused order, so that retention finds it; null is not written
    */
   public record DecisionFact(
@@ -46,5 +53,14 @@ public final class ForcedFacts {
       key.append('/').append(part.replace("%", "%25").replace("/", "%2F"));
     }
     return key.toString();
+  }
+
+  /** The feature level that the cluster has agreed on (R26). */
+  public record LevelFact(int level) {
+    public static final LevelFact FIRST = new LevelFact(FeatureLevel.FIRST);
+  }
+
+  public static String levelKey() {
+    return "level";
   }
 }

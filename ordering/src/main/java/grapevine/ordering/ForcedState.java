@@ -1,7 +1,6 @@
 package grapevine.ordering;
 
 import grapevine.common.Json;
-import grapevine.ordering.cluster.ClusterFacts;
 import java.util.Optional;
 
 /**
@@ -26,8 +25,8 @@ public interface ForcedState {
 
   /** The feature level that the cluster has agreed on (R26). */
   default int level() {
-    return find(ClusterFacts.levelKey(), ClusterFacts.LevelFact.class)
-        .orElse(ClusterFacts.LevelFact.FIRST)
+    return find(ForcedFacts.levelKey(), ForcedFacts.LevelFact.class)
+        .orElse(ForcedFacts.LevelFact.FIRST)
         .level();
   }
 }

@@ -2,7 +2,6 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.text.HoursParser;
 import java.time.DateTimeException;
 import java.time.Duration;

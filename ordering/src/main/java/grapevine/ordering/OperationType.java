@@ -1,9 +1,6 @@
 package grapevine.ordering;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
 import java.util.Optional;
 import java.util.function.Function;
 

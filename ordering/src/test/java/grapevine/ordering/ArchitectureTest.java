@@ -1,7 +1,5 @@
 package grapevine.ordering;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,73 +12,57 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which feature may use which. The shared packages join the features, so they may use all. */
+/** Keeps the packages in layers, so that no imports form a cycle. */
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("grapevine.ordering");
 
-  private static final List<String> SHARED = List.of("", "answer", "catalogue", "state", "text");
-
-  /** A feature uses only those in the rows above its own. */
-  private static final List<List<String>> FEATURES =
+  /** From the bottom to the top. The empty name is the shared kernel, {@code grapevine.ordering}. */
+  private static final List<List<String>> LAYERS =
       List.of(
+          List.of("text"),
+          List.of(""),
+          List.of("state"),
           List.of("cluster", "outbox"),
-          List.of("accounts", "places"),
+          List.of("accounts"),
+          List.of("places"),
           List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
           List.of("restaurants"),
           List.of("orders", "shops"),
-          List.of("deliveries", "messages", "office", "takings", "notifications"),
+          List.of("watch"),
+          List.of("deliveries", "messages", "notifications", "office", "takings"),
           List.of("mail"),
-          List.of("erasure"));
+          List.of("erasure"),
+          List.of("audit", "execution"),
+          List.of("answer"),
+          List.of("registry"));
 
   @Test
-  void a_feature_uses_only_the_features_that_it_is_built_on() {
-    List<String> later = new ArrayList<>(FEATURES.stream().flatMap(List::stream).toList());
-    for (List<String> row : FEATURES) {
-      for (String feature : row) {
+  void a_package_uses_only_the_layers_below_its_own() {
+    List<String> notBelow = new ArrayList<>(LAYERS.stream().flatMap(List::stream).toList());
+    for (List<String> layer : LAYERS) {
+      for (String name : layer) {
         noClasses()
             .that()
-            .resideInAPackage(packageOf(feature))
+            .resideInAPackage(packageOf(name))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                later.stream()
-                    .filter(other -> !other.equals(feature))
+                notBelow.stream()
+                    .filter(other -> !other.equals(name))
                     .map(ArchitectureTest::packageOf)
                     .toArray(String[]::new))
             .check(CLASSES);
       }
-      later.removeAll(row);
+      notBelow.removeAll(layer);
     }
   }
 
   @Test
-  void the_state_and_the_catalogue_do_not_know_their_readers() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(packageOf("state"), packageOf("catalogue"), packageOf("text"))
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage(packageOf("answer"))
-        .check(CLASSES);
-  }
-
-  @Test
-  void reading_text_needs_no_other_part() {
-    noClasses()
-        .that()
-        .resideInAPackage(packageOf("text"))
-        .should()
-        .dependOnClassesThat(
-            resideInAPackage("grapevine.ordering..").and(resideOutsideOfPackage(packageOf("text"))))
-        .check(CLASSES);
-  }
-
-  @Test
-  void every_package_is_a_feature_or_shared() {
-    Stream<String> known = Stream.concat(SHARED.stream(), FEATURES.stream().flatMap(List::stream));
+  void every_package_is_in_a_layer() {
+    Stream<String> known = LAYERS.stream().flatMap(List::stream);
 
     assertThat(CLASSES.stream().map(JavaClass::getPackageName).distinct())
         .containsExactlyInAnyOrderElementsOf(known.map(ArchitectureTest::packageOf).toList());

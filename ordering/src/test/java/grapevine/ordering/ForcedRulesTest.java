@@ -1,5 +1,7 @@
 package grapevine.ordering;
 
+import grapevine.ordering.execution.ForcedRules;
+import grapevine.ordering.orders.OrderTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +13,6 @@ import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.cluster.ClusterFacts;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -73,8 +74,8 @@ class ForcedRulesTest {
     for (int to : new int[] {3, 2, 4}) {
       assertThat(facts.decide(new RaiseFeatureLevel(to))).isEqualTo(DONE);
     }
-    assertThat(facts.find(ClusterFacts.levelKey(), ClusterFacts.LevelFact.class))
-        .contains(new ClusterFacts.LevelFact(4));
+    assertThat(facts.find(ForcedFacts.levelKey(), ForcedFacts.LevelFact.class))
+        .contains(new ForcedFacts.LevelFact(4));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import grapevine.ordering.orders.OrderTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;

@@ -10,7 +10,7 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.forced.ForcedLogFactory;

@@ -9,12 +9,12 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Operation;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
@@ -388,7 +388,7 @@ class ErasureInClusterTest {
   private static List<String> missing(TestCluster cluster) {
     Erasure erasure = erasure(cluster);
     return read(
-            cluster, "rm1", state -> ErasureProgress.in(state::fact).missing(erasure, state.members()))
+            cluster, "rm1", state -> erasure.missing(ErasureProgress.in(state::fact), state.members()))
         .stream()
         .map(MemberId::name)
         .toList();

@@ -9,7 +9,7 @@ import grapevine.common.Json;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.DeliverTo;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;

@@ -1,5 +1,6 @@
 package grapevine.frontend.api;
 
+import grapevine.ordering.places.PlaceQuery;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
@@ -77,7 +78,7 @@ public final class ClusterCall {
   public record QueryResult<A extends Answer>(A answer, int durability) {
     /** The answer as it is now, even if a provider could improve it. */
     public Answer plain() {
-      return answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
+      return answer instanceof PlaceQuery.Awaiting awaiting ? awaiting.answer() : answer;
     }
   }
 

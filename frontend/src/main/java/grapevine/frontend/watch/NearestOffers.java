@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.ReadWatched;
+import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.WatchResult;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderView;

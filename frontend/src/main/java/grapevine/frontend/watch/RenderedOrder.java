@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.WatchResult;
+import grapevine.ordering.watch.WatchResult;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.Payload;
 

@@ -1,7 +1,8 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.WatchResult;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.orders.KitchenFilter;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashMap;
@@ -190,7 +191,7 @@ final class Subscription {
   }
 
   boolean isOpenBoard() {
-    return thing instanceof WatchTarget.KitchenBoard board && board.status() != WatchTarget.Status.ALL;
+    return thing instanceof WatchTarget.KitchenBoard board && board.status() != KitchenFilter.ALL;
   }
 
   boolean isOffers() {

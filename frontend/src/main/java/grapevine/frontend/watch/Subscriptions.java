@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.common.link.LinkMessage;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.Iterator;

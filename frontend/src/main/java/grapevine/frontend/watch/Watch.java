@@ -2,7 +2,7 @@ package grapevine.frontend.watch;
 
 import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;

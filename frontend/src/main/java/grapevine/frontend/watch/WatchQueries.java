@@ -1,12 +1,13 @@
 package grapevine.frontend.watch;
 
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReadWatched;
-import grapevine.ordering.WatchResult;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -116,7 +117,7 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
                 // At level 1 there are no orders for later, and the query asks for the open
                 // ones.
                 boolean isNone =
-                    of.status() == WatchTarget.Status.LATER
+                    of.status() == KitchenFilter.LATER
                         && level.getAsInt() < FeatureLevel.ABOVE_FIRST;
                 OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
                 return owner(of.restaurantId(), answered)

@@ -2,9 +2,9 @@ package grapevine.frontend.watch;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.WatchResult;
+import grapevine.ordering.watch.WatchResult;
 import grapevine.ordering.messages.MessageQuery;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

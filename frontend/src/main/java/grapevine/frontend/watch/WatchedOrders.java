@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.common.LruMaps;
-import grapevine.ordering.WatchResult;
+import grapevine.ordering.watch.WatchResult;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;

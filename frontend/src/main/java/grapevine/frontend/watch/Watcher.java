@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.Token;

@@ -1,9 +1,9 @@
 package grapevine.frontend.fake;
 
 import grapevine.common.Json;
-import grapevine.ordering.OutboxTriggers;
+import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Outbox;

@@ -1,9 +1,9 @@
 package grapevine.frontend.fake;
 
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;

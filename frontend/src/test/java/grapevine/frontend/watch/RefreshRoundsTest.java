@@ -1,18 +1,19 @@
 package grapevine.frontend.watch;
 
+import grapevine.ordering.orders.KitchenFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RefreshRoundsTest {
   private static final Watch BOARD =
-      Watch.changes("board", new WatchTarget.KitchenBoard("r1", WatchTarget.Status.OPEN, WatchTarget.LIST_MAX));
+      Watch.changes("board", new WatchTarget.KitchenBoard("r1", KitchenFilter.OPEN, WatchTarget.LIST_MAX));
   private static final OfferArea AREA = new OfferArea(Town.MIDDLE, 3_000, List.of());
   private static final Watch NEAR = Watch.nearest("near", AREA);
   private static final Watch CLAIMED = Watch.changes("own", new WatchTarget.ClaimedDeliveries("bob", 100, null));
@@ -158,7 +159,7 @@ class RefreshRoundsTest {
       }
       town.open(
           Watch.changes(
-              "board", new WatchTarget.KitchenBoard(kitchen, WatchTarget.Status.OPEN, WatchTarget.LIST_MAX)));
+              "board", new WatchTarget.KitchenBoard(kitchen, KitchenFilter.OPEN, WatchTarget.LIST_MAX)));
     }
     String id = place();
     Screen customer = town.open(Watch.changes("one", new WatchTarget.OneOrder(id)));

@@ -1,8 +1,9 @@
 package grapevine.frontend.watch;
 
+import grapevine.ordering.orders.KitchenFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
 import grapevine.protocol.Token;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SubscriptionsTest {
   private static final WatchTarget SESSION =
       new WatchTarget.QueryTarget(new AccountQuery.GetSession("s1", "a1", null), List.of(1L));
-  private static final WatchTarget BOARD = new WatchTarget.KitchenBoard("r1", WatchTarget.Status.OPEN, 10);
+  private static final WatchTarget BOARD = new WatchTarget.KitchenBoard("r1", KitchenFilter.OPEN, 10);
 
   private final Subscriptions subscriptions = new Subscriptions();
 

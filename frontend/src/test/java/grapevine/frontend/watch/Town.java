@@ -19,7 +19,7 @@ import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;

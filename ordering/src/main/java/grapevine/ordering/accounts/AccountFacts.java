@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.ordering.FactSource;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
@@ -12,14 +13,9 @@ import java.util.TreeSet;
  * must never change.
  */
 public final class AccountFacts {
-  private static final String ACCOUNT = "account";
+  private static final String ACCOUNT = ForcedFacts.ACCOUNT;
 
   private AccountFacts() {}
-
-  /** Reads facts: in a decision, or for a query. */
-  public interface Source<E extends Exception> {
-    <T> Optional<T> find(String key, Class<T> type) throws E;
-  }
 
   /** The owner of a name. */
   public record NameFact(String name, String owner) {}
@@ -146,7 +142,7 @@ public final class AccountFacts {
 
   /** Empty also if the account was deleted. */
   public static <E extends Exception> Optional<AccountFact> living(
-      Source<E> facts, String accountId) throws E {
+      FactSource<E> facts, String accountId) throws E {
     return facts
         .find(accountKey(accountId), AccountFact.class)
         .filter(account -> !account.deleted());

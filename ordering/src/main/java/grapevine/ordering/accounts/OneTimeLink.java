@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.ordering.FactSource;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
@@ -70,7 +71,7 @@ public record OneTimeLink(
 
   /** The link, unless it is unknown, used or expired, or its reason has gone. */
   public static <E extends Exception> Optional<OneTimeLink> usable(
-      String id, long atMillis, AccountFacts.Source<E> facts) throws E {
+      String id, long atMillis, FactSource<E> facts) throws E {
     AccountFacts.LinkFact fact =
         facts.find(AccountFacts.linkKey(id), AccountFacts.LinkFact.class).orElse(null);
     if (fact == null || fact.used() || atMillis >= fact.link().expiresAtMillis) {
@@ -82,12 +83,12 @@ public record OneTimeLink(
   }
 
   /** Whether its reason is still there. */
-  public <E extends Exception> boolean holds(AccountFacts.Source<E> facts) throws E {
+  public <E extends Exception> boolean holds(FactSource<E> facts) throws E {
     return isBacked(facts) && isNeeded(facts);
   }
 
   /** The present {@link AccountStatus#addressTurn} of a reset's account. Null for other links. */
-  <E extends Exception> Integer addressTurn(AccountFacts.Source<E> facts) throws E {
+  <E extends Exception> Integer addressTurn(FactSource<E> facts) throws E {
     return purpose != Purpose.RESET
         ? null
         : AccountFacts.living(facts, accountId)
@@ -96,7 +97,7 @@ public record OneTimeLink(
   }
 
   /** Whether its issuer could still make it. */
-  private <E extends Exception> boolean isBacked(AccountFacts.Source<E> facts) throws E {
+  private <E extends Exception> boolean isBacked(FactSource<E> facts) throws E {
     if (issuer == null) {
       return true;
     }
@@ -107,7 +108,7 @@ public record OneTimeLink(
     return purpose == Purpose.STAFF && owner(facts).filter(issuer::equals).isPresent();
   }
 
-  private <E extends Exception> boolean isNeeded(AccountFacts.Source<E> facts) throws E {
+  private <E extends Exception> boolean isNeeded(FactSource<E> facts) throws E {
     return switch (purpose) {
       case SET_UP ->
           facts
@@ -124,7 +125,7 @@ public record OneTimeLink(
     };
   }
 
-  private <E extends Exception> Optional<String> owner(AccountFacts.Source<E> facts) throws E {
+  private <E extends Exception> Optional<String> owner(FactSource<E> facts) throws E {
     return facts
         .find(AccountFacts.ownerKey(restaurantId), AccountFacts.OwnerFact.class)
         .map(AccountFacts.OwnerFact::accountId);

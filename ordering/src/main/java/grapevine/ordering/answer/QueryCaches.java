@@ -1,109 +1,33 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.orders.OrderAnswerCache;
-import grapevine.ordering.restaurants.RestaurantEdit;
-import grapevine.ordering.restaurants.RestaurantReader.ConfiguredRestaurant;
-import grapevine.ordering.restaurants.Neighbourhood;
-import grapevine.ordering.restaurants.RestaurantsWithProfile;
-import grapevine.ordering.restaurants.RestaurantSearchEntry;
-import grapevine.ordering.restaurants.StaleSearchEntries;
-import grapevine.ordering.reviews.Rating;
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.ReadCache;
-import grapevine.ordering.state.ReadCache.Reading;
+import grapevine.ordering.restaurants.RestaurantCaches;
 import grapevine.ordering.takings.TakingsCache;
-import grapevine.ordering.text.Lexicon;
-import java.util.List;
-import java.util.Optional;
-
-/**
- * The caches that all readers of a replica manager share. A list shows up to a hundred of thousands
- * of restaurants, and a rating is made from hundreds of rows. So there is a card and a rating for
- * each restaurant, and the whole menu for those that are asked for most. Thread-safe.
- */
+import grapevine.ordering.state.ReadCache;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.reviews.Rating;
+import grapevine.ordering.orders.OrderAnswerCache;
+/** Holds the caches of all features that the query threads of a replica manager share. Thread-safe. */
 public final class QueryCaches {
-  private static final int MENU_BYTES_MAX = 100 << 20;
+  private final RestaurantCaches restaurants = new RestaurantCaches();
 
-  /** The most that a dish takes. */
-  private static final int DISH_BYTES = 1_000;
-
-  /** A country's districts, each with a thousand restaurants. */
-  private static final int NEARBY_BYTES_MAX = 12 << 20;
-
-  /** Words of former menus stay in the lexicon, so it begins anew when it has so many. */
-  private static final int WORDS_MAX = 200_000;
-
-  private final RestaurantsWithProfile profiled = new RestaurantsWithProfile();
-  private final StaleSearchEntries unread = new StaleSearchEntries();
-
-  // Empty values are not kept, because anybody can ask for restaurants that do not exist.
-  private final ReadCache<String, Optional<ConfiguredRestaurant>> runs =
-      ReadCache.of(MENU_BYTES_MAX, run -> bytes(run.orElseThrow()), Optional::isPresent);
-  private final ReadCache<String, Optional<RestaurantSearchEntry>> cards =
-      ReadCache.ofAll(Optional::isPresent, unread::add);
-
+  /** A rating is computed from hundreds of rows, so every restaurant's rating is kept. */
   private final ReadCache<String, Rating> ratings =
       ReadCache.ofAll(any -> true, (id, sequence) -> {});
-  private final ReadCache<Neighbourhood, List<String>> nearby =
-      ReadCache.of(NEARBY_BYTES_MAX, ids -> Integer.BYTES * ids.size());
+
   private final TakingsCache takings = new TakingsCache();
   private final OrderAnswerCache orders = new OrderAnswerCache();
-  private Lexicon lexicon = new Lexicon();
-  private int wordsMax = WORDS_MAX;
 
   /** The writer calls this for each row, before it publishes a view with it. */
   public void executed(OperationRow row) {
-    if (row.indexEntry().kind() == RestaurantEdit.SetProfile.KIND) {
-      profiled.add(row).ifPresent(id -> unread.add(id, row.sequence()));
-    }
+    restaurants.executed(row);
   }
 
-  /** Whether there are cards to read before anybody asks for them. */
-  boolean isAnyUnread() {
-    return !profiled.isRead() || unread.isAny();
+  public RestaurantCaches restaurants() {
+    return restaurants;
   }
 
-  /** Returns and forgets a restaurant whose card must be read. Empty if there is none. */
-  public Optional<String> nextUnread(CommittedState committed) throws CommittedState.Outdated {
-    if (!profiled.isRead()) {
-      profiled.ids(committed).forEach(id -> unread.add(id, 0));
-    }
-    return unread.next(committed);
-  }
-
-  /** A restaurant with its menu. */
-  public Optional<ConfiguredRestaurant> run(
-      String restaurantId, CommittedState committed, Reading<Optional<ConfiguredRestaurant>> reading)
-      throws CommittedState.Outdated {
-    return runs.get(restaurantId, committed, reading);
-  }
-
-  public Optional<RestaurantSearchEntry> card(
-      String restaurantId,
-      CommittedState committed,
-      Catalogue catalogue,
-      Reading<Optional<ConfiguredRestaurant>> reading)
-      throws CommittedState.Outdated {
-    return cards.get(
-        restaurantId,
-        committed,
-        () -> reading.read().map(run -> RestaurantSearchEntry.of(run.restaurant(), catalogue, lexicon())));
-  }
-
-  /** The restaurants that have a profile, or will have one in a newer state. */
-  public RestaurantsWithProfile profiled() {
-    return profiled;
-  }
-
-  /**
-   * The ids of those with a profile that may deliver to a neighbourhood, until a profile changes.
-   */
-  public List<String> nearby(
-      Neighbourhood where, CommittedState committed, Reading<List<String>> reading)
-      throws CommittedState.Outdated {
-    return nearby.get(where, committed, reading);
+  ReadCache<String, Rating> ratings() {
+    return ratings;
   }
 
   TakingsCache takings() {
@@ -112,28 +36,5 @@ public final class QueryCaches {
 
   OrderAnswerCache orders() {
     return orders;
-  }
-
-  public Rating rating(String restaurantId, CommittedState committed, Reading<Rating> reading)
-      throws CommittedState.Outdated {
-    return ratings.get(restaurantId, committed, reading);
-  }
-
-  /** The lexicon for new cards. */
-  private synchronized Lexicon lexicon() {
-    if (lexicon.size() >= wordsMax) {
-      Lexicon fresh = new Lexicon();
-      cards.replaceAll(card -> card.map(old -> old.in(fresh)));
-      lexicon = fresh;
-      wordsMax = Math.max(WORDS_MAX, 2 * fresh.size());
-    }
-    return lexicon;
-  }
-
-  private static int bytes(ConfiguredRestaurant run) {
-    return DISH_BYTES
-        * run.restaurant().menu().categories().stream()
-            .mapToInt(category -> category.items().size())
-            .sum();
   }
 }

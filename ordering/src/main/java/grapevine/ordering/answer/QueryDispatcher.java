@@ -1,15 +1,16 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.accounts.FactReader;
 import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReadWatched;
+import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.GetContacts;
@@ -104,11 +105,11 @@ record QueryDispatcher(
     OrderReader reader = orders.orders();
     FactReader facts = orders.facts();
     OpenOrderLists lists = new OpenOrderLists(committed);
-    RestaurantReader kitchens = new RestaurantReader(committed, memory, catalogue.catalogue());
+    RestaurantReader kitchens = new RestaurantReader(committed, memory.restaurants(), catalogue.catalogue());
     OfferAreaReader areas = new OfferAreaReader(lists, orders, kitchens);
-    PlaceReader places = new PlaceReader(facts, catalogue, providers);
-    ShopReader shops = new ShopReader(facts, kitchens, memory.profiled());
-    ReviewReader reviews = new ReviewReader(committed, memory);
+    PlaceReader places = new PlaceReader(facts, catalogue.catalogue(), providers);
+    ShopReader shops = new ShopReader(facts, kitchens, memory.restaurants().profiled());
+    ReviewReader reviews = new ReviewReader(committed, memory.ratings());
     VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
     TakingsReader takings = new TakingsReader(committed, reader, facts, memory.takings());
     if (query instanceof ReadWatched read) {
@@ -141,7 +142,7 @@ record QueryDispatcher(
     }
     if (query instanceof OfficeQuery<?> asked) {
       return new OfficeQueryHandler(
-              committed, facts, orders, kitchens, memory.profiled(), catalogue.catalogue())
+              committed, facts, orders, kitchens, memory.restaurants().profiled(), catalogue.catalogue())
           .answer(asked);
     }
     if (query instanceof ErasureQuery<?> asked) {

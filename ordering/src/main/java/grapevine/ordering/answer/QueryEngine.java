@@ -1,6 +1,7 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Durability;
 import grapevine.ordering.places.OpenDataMode;
@@ -19,22 +20,21 @@ import java.util.Optional;
  * @param providers how it uses providers of open data
  */
 public record QueryEngine(
-    MemberId me, CatalogueQueries catalogue, QueryCaches restaurants, OpenDataMode providers) {
+    MemberId me, CatalogueQueries catalogue, QueryCaches caches, OpenDataMode providers) {
   public QueryResult answer(Payload query, CommittedState state) throws CommittedState.Outdated {
     Optional<QueryResult> known = recall(query, state);
     if (known.isPresent()) {
       return known.get();
     }
     Durability safety = safety(state.timestamps());
-    QueryDispatcher answers = new QueryDispatcher(state, safety, catalogue, restaurants, providers);
+    QueryDispatcher answers = new QueryDispatcher(state, safety, catalogue, caches, providers);
     return result(answers.answer(query), state.timestamps(), safety);
   }
 
   /** The same result as {@link #answer} if it is remembered, and empty otherwise. Reads no row. */
   public Optional<QueryResult> recall(Payload query, CommittedState state) {
     Durability safety = safety(state.timestamps());
-    return restaurants
-        .orders()
+    return caches.orders()
         .find(query, state, safety)
         .map(known -> result(known, state.timestamps(), safety));
   }
@@ -51,7 +51,7 @@ public record QueryEngine(
 
   /** Whether {@link #readAhead} has anything to do. */
   public boolean isAnyUnread() {
-    return restaurants.isAnyUnread() || restaurants.takings().ahead().isAny();
+    return caches.restaurants().isAnyUnread() || caches.takings().ahead().isAny();
   }
 
   /**
@@ -62,7 +62,7 @@ public record QueryEngine(
   public boolean readAhead(CommittedState state) throws CommittedState.Outdated {
     OrderReader orders = OrderReader.once(state);
     FactReader facts = new FactReader(state, catalogue.catalogue().isDemo());
-    return new RestaurantReader(state, restaurants, catalogue.catalogue()).readAhead()
-        || new TakingsReader(state, orders, facts, restaurants.takings()).readAhead();
+    return new RestaurantReader(state, caches.restaurants(), catalogue.catalogue()).readAhead()
+        || new TakingsReader(state, orders, facts, caches.takings()).readAhead();
   }
 }

@@ -1,13 +1,13 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.ForcedFacts;
 import grapevine.common.Json;
-import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.cluster.ClusterFacts;
-import grapevine.ordering.cluster.ClusterFacts.LevelFact;
+import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.WorkListUpdater;
+import grapevine.ordering.execution.WorkListUpdater;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
@@ -78,7 +78,7 @@ public final class RowsInMemory {
   }
 
   private int level() {
-    String key = ClusterFacts.levelKey();
+    String key = ForcedFacts.levelKey();
     return rows.newest(Fact.callId(key))
         .map(row -> Json.readOwn(Fact.valueIn(row, key), LevelFact.class))
         .orElse(LevelFact.FIRST)

@@ -1,12 +1,13 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.accounts.FactReader;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReadWatched;
+import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.WatchResult;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.deliveries.OfferAreaReader;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;

@@ -1,5 +1,7 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.orders.OrderResponse;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;

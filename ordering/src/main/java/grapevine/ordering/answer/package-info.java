@@ -1,5 +1,2 @@
-/**
- * What the readers of all features share. {@link grapevine.ordering.answer.QueryEngine} is the
- * entry point for a query.
- */
+/** Routes each query to the feature that answers it. {@link grapevine.ordering.answer.QueryEngine} is the entry point. */
 package grapevine.ordering.answer;

@@ -1,6 +1,5 @@
 package grapevine.ordering.cluster;
 
-import grapevine.common.release.FeatureLevel;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -15,11 +14,6 @@ public final class ClusterFacts {
   private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(60);
 
   private ClusterFacts() {}
-
-  /** The feature level that the cluster has agreed on (R26). */
-  public record LevelFact(int level) {
-    public static final LevelFact FIRST = new LevelFact(FeatureLevel.FIRST);
-  }
 
   /**
    * Processes that were shut out, and up to when their invitations no longer count. They are
@@ -53,7 +47,4 @@ public final class ClusterFacts {
     return "retired";
   }
 
-  public static String levelKey() {
-    return "level";
-  }
 }

@@ -1,10 +1,11 @@
 package grapevine.ordering.cluster;
 
+import grapevine.ordering.ForcedFacts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.cluster.ClusterFacts.LevelFact;
+import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.protocol.Update;
 
 /**
@@ -48,7 +49,7 @@ public record RaiseFeatureLevel(
   @Override
   public ForcedResult decide(ForcedState state) {
     if (to > state.level()) {
-      state.keep(ClusterFacts.levelKey(), new LevelFact(to));
+      state.keep(ForcedFacts.levelKey(), new LevelFact(to));
       if (isNew != null) {
         state.keep(
             SettingsFact.KEY,

@@ -1,7 +1,7 @@
 package grapevine.ordering.cluster;
 
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package grapevine.ordering.contacts;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import java.util.List;
 
 /**

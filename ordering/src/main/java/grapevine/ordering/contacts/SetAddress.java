@@ -4,8 +4,8 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 
 /**
  * Saves or removes one of an account's delivery addresses. Of each id, the newest by (lamport, call

@@ -4,8 +4,8 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 
 /**
  * Sets or removes a person's e-mail address. The newest by (lamport, call id) counts.

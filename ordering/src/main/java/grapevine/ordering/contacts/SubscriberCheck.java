@@ -1,10 +1,10 @@
 package grapevine.ordering.contacts;
 
-import grapevine.ordering.answer.CommittedStateSource;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.Position;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.List;

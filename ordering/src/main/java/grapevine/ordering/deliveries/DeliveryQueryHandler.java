@@ -2,7 +2,7 @@ package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderCommand;
@@ -15,7 +15,7 @@ import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.LinkedHashMap;

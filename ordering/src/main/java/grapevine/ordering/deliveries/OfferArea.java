@@ -1,9 +1,9 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

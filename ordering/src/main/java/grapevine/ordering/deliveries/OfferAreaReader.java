@@ -1,7 +1,7 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderPage;
@@ -9,7 +9,7 @@ import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;

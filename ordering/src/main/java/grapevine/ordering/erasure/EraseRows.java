@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;

@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.RendezvousRanking;
@@ -179,7 +180,7 @@ public final class Eraser {
                       || haveSessionsEnded(erasure, turns.turn(), nowMillis))
                   && hasWholeCut(entry, state);
           case ERASING -> true;
-          case PURGING, COMPLETE -> turns.missing(erasure, state.members()).isEmpty();
+          case PURGING, COMPLETE -> erasure.missing(turns, state.members()).isEmpty();
         };
     return isStageOver
         ? Optional.of(new AdvanceErasure(erasure.id(), turns.turn(), nowMillis))

@@ -1,5 +1,8 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.ErasureProgress;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Member;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
@@ -97,5 +100,19 @@ public record Erasure(
 
   Erasure plus(int moreOrders) {
     return new Erasure(id, scope, stage, turn, askedAtMillis, stageAtMillis, orders + moreOrders);
+  }
+
+  /**
+   * R29: the members that this erasure waits for. Nobody purges while a member is silent, so then
+   * only the silent ones are named.
+   */
+  public List<MemberId> missing(ErasureProgress progress, List<Member> members) {
+    if (stage == Stage.COMPLETE) {
+      return List.of();
+    }
+    List<MemberId> silent = progress.behind(members, ErasureProgress.Confirmed::executed, turn);
+    return silent.isEmpty() && stage == Stage.PURGING
+        ? progress.behind(members, ErasureProgress.Confirmed::purged, turn)
+        : silent;
   }
 }

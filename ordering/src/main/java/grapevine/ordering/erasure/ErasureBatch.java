@@ -5,7 +5,7 @@ import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.util.LinkedHashSet;

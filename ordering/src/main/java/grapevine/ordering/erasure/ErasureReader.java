@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
@@ -7,7 +8,7 @@ import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
 import grapevine.ordering.orders.OrderQueryHandler;
@@ -19,7 +20,7 @@ import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.webhooks.WebhookFacts;
@@ -69,7 +70,7 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
 
   private FoundErasure found(Erasure erasure, long atMillis) throws CommittedState.Outdated {
     List<MemberId> missing =
-        ErasureProgress.<CommittedState.Outdated>in(state()::fact).missing(erasure, state().members());
+        erasure.missing(ErasureProgress.<CommittedState.Outdated>in(state()::fact), state().members());
     // A guest can order again while the erasure runs, and then it waits again.
     boolean mayWait = erasure.stage().compareTo(Erasure.Stage.PURGING) < 0;
     return new FoundErasure(

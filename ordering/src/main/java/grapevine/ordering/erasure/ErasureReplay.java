@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.cluster.RaiseFeatureLevel;

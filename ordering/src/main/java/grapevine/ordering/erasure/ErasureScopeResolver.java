@@ -7,7 +7,7 @@ import grapevine.ordering.ErasedValues;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.CallId;

@@ -1,10 +1,9 @@
 package grapevine.ordering.erasure;
 
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.cluster.ClusterFacts;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;
 
@@ -24,7 +23,7 @@ final class LegacyDecisionFinder {
     boolean isEarly =
         fact.indexEntry().kind() == OperationKind.FACT
             && state
-                .operation(Fact.callId(ClusterFacts.levelKey()))
+                .operation(Fact.callId(ForcedFacts.levelKey()))
                 .filter(rise -> fact.dot().n() < rise.dot().n())
                 .isPresent();
     if (!isEarly) {

@@ -1,8 +1,8 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.protocol.MemberId;
 import java.time.Instant;
@@ -29,7 +29,7 @@ record RetentionState(String erasureId, long askedAtMillis, int months, SortedMa
     clocks = Collections.unmodifiableSortedMap(new TreeMap<>(clocks));
   }
 
-  static <E extends Exception> RetentionState in(AccountFacts.Source<E> facts) throws E {
+  static <E extends Exception> RetentionState in(FactSource<E> facts) throws E {
     return facts.find(KEY, RetentionState.class).orElse(NONE);
   }
 

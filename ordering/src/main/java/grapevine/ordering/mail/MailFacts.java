@@ -1,9 +1,9 @@
 package grapevine.ordering.mail;
 
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.accounts.AccountFacts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class MailFacts {
     return ForcedFacts.key("mail-admitted", orderId, mailbox);
   }
 
-  static <E extends Exception> boolean isStopped(String mailbox, AccountFacts.Source<E> facts)
+  static <E extends Exception> boolean isStopped(String mailbox, FactSource<E> facts)
       throws E {
     return facts.find(stoppedKey(mailbox), OptOut.class).filter(OptOut::stopped).isPresent();
   }

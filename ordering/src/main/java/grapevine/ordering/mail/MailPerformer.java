@@ -1,10 +1,10 @@
 package grapevine.ordering.mail;
 
 import grapevine.ordering.accounts.OneTimeLink;
-import grapevine.ordering.answer.CommittedStateSource;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;

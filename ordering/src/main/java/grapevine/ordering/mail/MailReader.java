@@ -3,9 +3,9 @@ package grapevine.ordering.mail;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.restaurants.RestaurantCaches;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
@@ -18,7 +18,7 @@ import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.notifications.Notification;
@@ -39,7 +39,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         new ReceiptReader(
             state,
             OrderQueryHandler.once(facts),
-            new RestaurantReader(state.uncached(), new QueryCaches(), catalogue),
+            new RestaurantReader(state.uncached(), new RestaurantCaches(), catalogue),
             catalogue));
   }
 

@@ -1,7 +1,7 @@
 package grapevine.ordering.mail;
 
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.state.CommittedState;

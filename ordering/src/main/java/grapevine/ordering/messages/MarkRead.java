@@ -4,8 +4,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package grapevine.ordering.messages;
 
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 
 /**
  * The keys of notices and messages (see {@link IndexEntry}). They are sorted by their Lamport

@@ -2,7 +2,7 @@ package grapevine.ordering.messages;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.answer.PageCursor;
+import grapevine.ordering.state.PageCursor;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderQueryHandler.OrderWithRoles;
 import grapevine.ordering.orders.OrderReader;

@@ -1,7 +1,7 @@
 package grapevine.ordering.messages;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.answer.PageCursor;
+import grapevine.ordering.state.PageCursor;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;

@@ -4,9 +4,9 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.Author;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /** A notice that everybody can read. */

@@ -5,7 +5,7 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.state.CommittedState;

@@ -1,7 +1,7 @@
 package grapevine.ordering.notifications;
 
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param announce the events that the member has read
  * @param announcedBefore how many events of the order were announced when the member began
- * @param erasedBefore {@link ErasedValues#lastTurn} at that time
+ * @param erasedBefore {@link ErasureProgress#lastTurn} at that time
  * @param told the highest status that people know of; null if the order has nobody to tell
  * @param actions the deliveries and messages that follow from the events, as far as each has got
  * @param findings what their tries have learned
@@ -125,7 +125,7 @@ public record SaveSendCursor(
 
   /** An erasure that has erased its last row meanwhile would not find the rows of the messages. */
   private boolean mayNameTheErased(ForcedState state) {
-    return told != null && ErasedValues.<RuntimeException>lastTurn(state::find) != erasedBefore;
+    return told != null && ErasureProgress.<RuntimeException>lastTurn(state::find) != erasedBefore;
   }
 
   private static <T> List<T> both(List<T> first, List<T> second) {

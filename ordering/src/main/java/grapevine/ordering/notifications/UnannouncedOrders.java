@@ -1,7 +1,8 @@
 package grapevine.ordering.notifications;
 
+import grapevine.ordering.orders.OrderProgressReader;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.ErasedValues;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.orders.OrderProgress;
@@ -35,7 +36,7 @@ public final class UnannouncedOrders implements OutboxTrigger {
   @Override
   public Optional<Step> find(WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    OrderProgress progress = state.order(entry.order()).orElse(null);
+    OrderProgress progress = new OrderProgressReader(state).find(entry.order()).orElse(null);
     if (progress == null) {
       return Optional.empty();
     }
@@ -69,7 +70,7 @@ public final class UnannouncedOrders implements OutboxTrigger {
     for (Notification message : tell.map(QueueNotifications::messages).orElse(List.of())) {
       wanted.add(Action.wanted(message.task(), message.dueAtMillis(nowMillis)));
     }
-    long erased = ErasedValues.<CommittedState.Outdated>lastTurn(state::fact);
+    long erased = ErasureProgress.<CommittedState.Outdated>lastTurn(state::fact);
     SaveSendCursor next =
         new SaveSendCursor(
             announce, announced, erased, tell.map(QueueNotifications::status).orElse(null), wanted, List.of());

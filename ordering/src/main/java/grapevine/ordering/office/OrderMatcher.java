@@ -11,7 +11,7 @@ import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.SearchTerm;

@@ -3,7 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;

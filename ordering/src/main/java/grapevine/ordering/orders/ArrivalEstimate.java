@@ -11,7 +11,7 @@ import grapevine.common.release.FeatureLevel;
  * @param preparationMinutes how long the kitchen usually takes
  * @param travelMinutes how long the way takes; 0 if the customer collects the order, or if it is
  *     not known
- * @param travelUnknown as in {@link grapevine.ordering.OrderTiming}
+ * @param travelUnknown as in {@link grapevine.ordering.orders.OrderTiming}
  */
 public record ArrivalEstimate(
     String from,

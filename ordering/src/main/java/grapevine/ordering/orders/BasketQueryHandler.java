@@ -4,15 +4,14 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.SubscriberCheck;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.RestaurantReader;
@@ -44,7 +43,7 @@ public record BasketQueryHandler(
       return CatalogueQueries.restaurantUnknown();
     }
     BasketLimits limits =
-        facts.limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
+        limitsReader().limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
     Answer quoted =
         new OrderQuery.Quoted(
             shownQuote(restaurant.get(), request, limits, get.atMillis()),
@@ -55,7 +54,7 @@ public record BasketQueryHandler(
   Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
     QuoteRequest request = meant(prepare.request());
     Optional<VoucherUsageLimit> voucherUse = vouchers.use(request.voucher());
-    BasketLimits limits = facts.limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
+    BasketLimits limits = limitsReader().limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
     Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.byTelephone());
     Optional<Quote> quote =
         restaurant.isEmpty()
@@ -192,13 +191,13 @@ public record BasketQueryHandler(
     Optional<Postcode> postcode = Postcode.parse(request.postcode());
     Optional<Place> place =
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
-    Quote quote = catalogue.quote(restaurant, request, place, limits, atMillis);
+    Quote quote = new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits, atMillis);
     if (quote.orderable() || !limits.quarters().isLimited()) {
       return quote;
     }
     // A refusal may name another time, which can be on any day that takes orders.
-    SlotCapacity all = facts.quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
-    return catalogue.quote(restaurant, request, place, limits.with(all), atMillis);
+    SlotCapacity all = limitsReader().quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
+    return new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits.with(all), atMillis);
   }
 
   Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {
@@ -210,11 +209,11 @@ public record BasketQueryHandler(
         list.postcode() == null
             ? Optional.empty()
             : places.find(list.postcode(), list.atMillis()).place();
-    SlotCapacity quarters = facts.quarters(list.restaurantId(), list.fromMillis(), list.untilMillis());
+    SlotCapacity quarters = limitsReader().quarters(list.restaurantId(), list.fromMillis(), list.untilMillis());
     return new OrderQuery.FoundSlots(
         list.restaurantId(),
         quarters.perQuarter(),
-        CatalogueQueries.slots(restaurant.get(), list, place, quarters));
+        OrderTimeCheck.slots(restaurant.get(), list, place, quarters));
   }
 
   Answer basket(OrderQuery.GetBasket get) throws CommittedState.Outdated {
@@ -239,5 +238,9 @@ public record BasketQueryHandler(
       throws CommittedState.Outdated {
     return restaurant(restaurantId)
         .map(found -> byTelephone == null ? found : found.onTheTelephone());
+  }
+
+  private BasketLimitsReader limitsReader() {
+    return new BasketLimitsReader(facts, vouchers);
   }
 }

@@ -1,12 +1,11 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.WatchTarget;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ public record OpenOrderLists(CommittedState committed) {
 
   /** A restaurant's orders: the newest first, but of those for later the next one first. */
   public List<WorkListEntry> board(
-      String restaurantId, WatchTarget.Status status, long atMillis, ListCursor after, int limit)
+      String restaurantId, KitchenFilter status, long atMillis, ListCursor after, int limit)
       throws CommittedState.Outdated {
     long list = IndexKeys.ofRestaurant(restaurantId);
     return switch (status) {

@@ -9,7 +9,6 @@ import grapevine.ordering.ErasedValues;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;

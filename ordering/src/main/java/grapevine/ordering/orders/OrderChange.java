@@ -4,7 +4,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;

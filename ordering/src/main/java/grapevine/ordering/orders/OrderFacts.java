@@ -75,12 +75,12 @@ public final class OrderFacts {
   public record ClaimFact(String courier) {}
 
   public static String claimKey(String orderId) {
-    return ForcedFacts.key("claim", orderId);
+    return ForcedFacts.key(ForcedFacts.CLAIM, orderId);
   }
 
   /** The order id in the key of a claim. Empty for any other key. */
   public static Optional<String> orderOfClaim(String key) {
-    return ForcedFacts.orderOf("claim", key);
+    return ForcedFacts.orderOf(ForcedFacts.CLAIM, key);
   }
 
   /**

@@ -1,7 +1,6 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.OrderTiming;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

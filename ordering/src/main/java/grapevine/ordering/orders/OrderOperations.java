@@ -3,7 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import java.util.List;
 
 /** The operations of this feature. */

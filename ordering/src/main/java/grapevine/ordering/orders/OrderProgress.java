@@ -1,18 +1,19 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.state.LiveOrders;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
@@ -47,7 +48,7 @@ public record OrderProgress(
     PaymentState paying,
     AnnouncementState announcing,
     long rowsHash,
-    int bytes) {
+    int bytes) implements LiveOrders.State {
 
   private static final long DELIVERIES = IndexKeys.ofDeliveries();
   private static final long UNANSWERED = IndexKeys.ofUnanswered();

@@ -9,7 +9,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.payments.ProviderStatus;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.PaymentTerms;

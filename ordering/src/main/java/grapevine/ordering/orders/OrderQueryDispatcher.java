@@ -1,9 +1,8 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.WatchTarget;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.state.CommittedState;
@@ -70,8 +69,8 @@ public record OrderQueryDispatcher(
     String id = list.restaurantId();
     // Front ends of the first release know no orders for later, and send no time.
     long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();
-    WatchTarget.Status due = list.openOnly() ? WatchTarget.Status.OPEN : WatchTarget.Status.ALL;
-    WatchTarget.Status status = Boolean.TRUE.equals(list.later()) ? WatchTarget.Status.LATER : due;
+    KitchenFilter due = list.openOnly() ? KitchenFilter.OPEN : KitchenFilter.ALL;
+    KitchenFilter status = Boolean.TRUE.equals(list.later()) ? KitchenFilter.LATER : due;
     List<WorkListEntry> listed = lists.board(id, status, now, after, list.limit() + 1);
     // Two restaurants can have the same fingerprint.
     return orders.page(

@@ -3,7 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -90,10 +90,10 @@ public record OrderReader(CommittedState committed, Durability safety) {
     if (id.isEmpty()) {
       return Optional.empty();
     }
-    Optional<OrderProgress> progress = committed.liveOrder(id.get());
+    Optional<OrderProgress> progress = new OrderProgressReader(committed).live(id.get());
     if (progress.isEmpty()) {
       progress =
-          committed.fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
+          new OrderProgressReader(committed).fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
     }
     return progress.flatMap(state -> found(state, Optional.empty()));
   }
@@ -109,20 +109,20 @@ public record OrderReader(CommittedState committed, Durability safety) {
       throws CommittedState.Outdated {
     // Most orders are not paid online, so their events need not be read.
     boolean mayBeHidden =
-        committed.liveOrder(row.callId()).isPresent()
+        new OrderProgressReader(committed).live(row.callId()).isPresent()
             || row.as(PlaceOrder.class).filter(PlaceOrder::paysOnline).isPresent();
     return mayBeHidden && progress(row, committed).orElseThrow().paying().isHidden();
   }
 
   private static Optional<OrderProgress> progress(OperationRow row, CommittedState committed)
       throws CommittedState.Outdated {
-    Optional<OrderProgress> live = committed.liveOrder(row.callId());
+    Optional<OrderProgress> live = new OrderProgressReader(committed).live(row.callId());
     if (live.isPresent()) {
       return live;
     }
     List<OperationRow> rows = new ArrayList<>(List.of(row));
     rows.addAll(committed.ofSubject(IndexKeys.ofOrder(row.callId()), OperationKind.ORDER_EVENT));
-    return committed.fold(row.callId(), rows, OrderProgress::shownFacts);
+    return new OrderProgressReader(committed).fold(row.callId(), rows, OrderProgress::shownFacts);
   }
 
   private Optional<Found> found(OrderProgress progress, Optional<String> customerId) {

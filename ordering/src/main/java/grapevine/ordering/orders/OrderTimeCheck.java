@@ -1,7 +1,8 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.places.Place;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.OrderTiming;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.restaurants.Restaurant;
 import java.time.Instant;
@@ -101,5 +102,23 @@ public record OrderTimeCheck(Restaurant restaurant, OrderTiming timing, SlotCapa
       }
     }
     return free;
+  }
+
+  /**
+   * The quarters of an hour for which the restaurant takes orders; see {@link
+   * OrderQuery.ListSlots}.
+   */
+  public static List<Slot> slots(
+      Restaurant restaurant, OrderQuery.ListSlots query, Optional<Place> place, SlotCapacity quarters) {
+    boolean isServed =
+        query.postcode() == null
+            ? restaurant.offers(FulfilmentType.COLLECTION)
+            : restaurant.offers(FulfilmentType.DELIVERY) && restaurant.reaches(query.postcode(), place);
+    if (!isServed) {
+      return List.of();
+    }
+    Integer metres = query.postcode() == null ? Integer.valueOf(0) : restaurant.metresTo(place);
+    return new OrderTimeCheck(restaurant, OrderTiming.of(restaurant, metres, null), quarters, query.atMillis())
+        .free(query.fromMillis(), query.untilMillis(), query.limit());
   }
 }

@@ -3,8 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
@@ -32,7 +31,7 @@ public record Pricing(Catalogue catalogue) {
     List<QuoteIssue> issues = new ArrayList<>();
     boolean isDelivery = request.service() == FulfilmentType.DELIVERY;
     Integer metres = isDelivery ? restaurant.metresTo(place) : Integer.valueOf(0);
-    OrderTiming timing = restaurant.timing(metres, request.wantedAtMillis());
+    OrderTiming timing = OrderTiming.of(restaurant, metres, request.wantedAtMillis());
     List<QuotedLine> lines = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
     limits.check(request, issues);
     long subtotal = 0;

@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;

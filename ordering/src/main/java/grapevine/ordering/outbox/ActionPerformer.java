@@ -1,6 +1,6 @@
 package grapevine.ordering.outbox;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 
 /**
  * Does the actions of one kind. It may wait for its receiver, and several threads call it at once.

@@ -1,6 +1,6 @@
 package grapevine.ordering.outbox;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;

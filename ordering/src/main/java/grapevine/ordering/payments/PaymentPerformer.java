@@ -1,6 +1,6 @@
 package grapevine.ordering.payments;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;

@@ -1,5 +1,6 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.Position;
 import grapevine.ordering.IndexKeys;
 
 /**

@@ -1,7 +1,7 @@
 package grapevine.ordering.places;
 
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import java.util.List;
 
 /** The operations of this feature. */

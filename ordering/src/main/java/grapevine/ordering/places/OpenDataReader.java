@@ -1,7 +1,7 @@
 package grapevine.ordering.places;
 
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
@@ -9,7 +9,7 @@ import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;

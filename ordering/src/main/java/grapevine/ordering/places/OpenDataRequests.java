@@ -1,6 +1,6 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
@@ -13,7 +13,7 @@ import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;

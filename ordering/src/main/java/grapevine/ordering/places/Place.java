@@ -1,7 +1,7 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.Position;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.catalogue.Catalogue;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ public record Place(
     boolean isDegraded,
     boolean isRetired) {
   public static Place builtIn(Position position, boolean isExact, boolean isDegraded) {
-    return new Place(position, isExact, Catalogue.SOURCE, null, isDegraded, false);
+    return new Place(position, isExact, BuiltInPostcodes.SOURCE, null, isDegraded, false);
   }
 
   public Tile tile() {

@@ -33,4 +33,17 @@ public sealed interface PlaceQuery<A extends Answer> extends Query<A> {
       items = List.copyOf(items);
     }
   }
+
+  /**
+   * An answer from the data that is known now. Providers could be asked for better data, because
+   * this replica manager uses them.
+   *
+   * @param answer any other answer
+   * @param wants the requests to providers, which the front end sends as updates
+   */
+  record Awaiting(Answer answer, List<OpenDataUpdate.DataRequest> wants) implements Answer {
+    public Awaiting {
+      wants = List.copyOf(wants);
+    }
+  }
 }

@@ -1,8 +1,8 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.text.PostcodeParser;
 import grapevine.ordering.Answer;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * Reads from one committed state where postcodes are and which data is loaded around them. It also
  * decides what to ask providers for.
  */
-public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenDataMode providers) {
+public record PlaceReader(FactReader facts, BuiltInPostcodes catalogue, OpenDataMode providers) {
   /**
    * The position of a postcode, if it is known, and requests to providers that could improve the
    * answer.
@@ -43,15 +43,15 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenData
      */
     public Answer unknown() {
       if (!wants.isEmpty()) {
-        return awaiting(CatalogueQueries.postcodeAwaited(postcode));
+        return awaiting(postcodeAwaited(postcode));
       }
       return isDenied || !postcode.hasPlace()
-          ? CatalogueQueries.postcodeUnknown(postcode)
-          : CatalogueQueries.positionUnknown(postcode);
+          ? postcodeUnknown(postcode)
+          : positionUnknown(postcode);
     }
 
     public Answer awaiting(Answer answer) {
-      return wants.isEmpty() ? answer : new Answer.Awaiting(answer, wants);
+      return wants.isEmpty() ? answer : new PlaceQuery.Awaiting(answer, wants);
     }
   }
 
@@ -64,8 +64,7 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenData
 
   public Found find(Postcode postcode, long atMillis) throws CommittedState.Outdated {
     PostcodeLocator.Result known =
-        catalogue
-            .places()
+        new PostcodeLocator(catalogue)
             .find(postcode, resolved(postcode), atMillis, providers.with(facts.settings()));
     return new Found(
         postcode,
@@ -136,7 +135,7 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenData
     List<String> told = resolved(get.postcode()).map(PostcodeResolved::addresses).orElse(List.of());
     List<String> addresses =
         told.isEmpty() && providers.showsBuiltIn()
-            ? catalogue.catalogue().addresses(get.postcode())
+            ? catalogue.addresses(get.postcode())
             : told;
     List<String> sources =
         told.isEmpty()
@@ -154,7 +153,7 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenData
         found.add(resolved.postcode());
       }
     }
-    found.addAll(catalogue.catalogue().postcodes());
+    found.addAll(catalogue.postcodes());
     return new PlaceQuery.FoundPostcodes(
         found.stream()
             .filter(postcode -> postcode.text().replace(" ", "").startsWith(prefix))
@@ -164,5 +163,28 @@ public record PlaceReader(FactReader facts, CatalogueQueries catalogue, OpenData
 
   private OpenDataReader provided() {
     return new OpenDataReader(facts.committed());
+  }
+
+  private static Answer postcodeUnknown(Postcode postcode) {
+    String advice =
+        PostcodeParser.withLetterO(postcode.text())
+            .map(meant -> "try " + meant + ", with the letter O")
+            .orElse("check its spelling");
+    return new Answer.NotFound(
+        "POSTCODE_UNKNOWN", "there is no postcode " + postcode + "; " + advice);
+  }
+
+  private static Answer positionUnknown(Postcode postcode) {
+    return new Answer.NotFound(
+        "POSTCODE_UNKNOWN",
+        "the position of %s is not known here; searches and orders take it by its district, %s"
+            .formatted(postcode, postcode.outcode()));
+  }
+
+  /** The position is not known yet, but a provider is being asked. */
+  private static Answer postcodeAwaited(Postcode postcode) {
+    return new Answer.NotFound(
+        "PROVIDER_UNAVAILABLE",
+        postcode + " is being looked up, and not told yet; nothing has happened: try again");
   }
 }

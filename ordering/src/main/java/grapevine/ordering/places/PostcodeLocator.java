@@ -1,6 +1,6 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import java.util.Optional;
  * answer, unless it is too old; the built-in position; the middle of the outcode's built-in
  * postcodes. The result depends only on the arguments and the catalogue.
  */
-public record PostcodeLocator(Catalogue catalogue) {
+public record PostcodeLocator(BuiltInPostcodes catalogue) {
   /**
    * What is known now.
    *

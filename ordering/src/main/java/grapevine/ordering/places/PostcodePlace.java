@@ -1,5 +1,6 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.Position;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 

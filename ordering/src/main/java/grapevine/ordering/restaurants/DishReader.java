@@ -1,14 +1,15 @@
 package grapevine.ordering.restaurants;
 
+import java.util.HashMap;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.answer.LastWriteRegisters;
-import grapevine.ordering.answer.LastWriteRegisters.ValueWithRow;
+import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.state.LastWriteRegisters.ValueWithRow;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -27,6 +28,8 @@ import java.util.function.ToLongBiFunction;
  * edit counts, by whichever way it was made.
  */
 record DishReader(CommittedState committed, LastWriteRegisters registers, String restaurantId) {
+  private static final int ALL_ROWS = 1_000;
+
   /**
    * @param added how many were added one by one, and are not part of a menu saved since then
    * @param isOwnMenu whether a saved menu has replaced what was invented
@@ -129,7 +132,7 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
       this.kind = OperationTypes.of(type).kind();
       this.dishOf = dishOf;
       this.register = register;
-      this.all = registers.allOf(type, restaurantId, kind, dishOf);
+      this.all = allOf(registers.committed(), type, restaurantId, kind, dishOf);
     }
 
     Optional<ValueWithRow<T>> newest(String dish) throws CommittedState.Outdated {
@@ -147,5 +150,31 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
   private static ConfiguredDish switched(ConfiguredDish dish, RestaurantEdit.SetDishAvailability turned) {
     Long until = turned.untilMillis();
     return dish.switchedTo(turned.inStock(), until == null ? null : Rfc3339.ofMillis(until));
+  }
+
+  /**
+   * The newest value of each register of a restaurant, by the dish that it is about. Empty if there
+   * are more than {@link #ALL_ROWS} rows. Then the registers have to be read one by one.
+   */
+  private static <T extends RestaurantEdit> Optional<Map<String, ValueWithRow<T>>> allOf(
+      CommittedState committed, Class<T> type, String restaurantId, OperationKind kind, Function<T, String> dish)
+      throws CommittedState.Outdated {
+    List<OperationRow> rows =
+        committed.newest(
+            RowIndex.AUDIENCE,
+            RestaurantKeys.editsOf(restaurantId),
+            kind,
+            ListCursor.START,
+            ALL_ROWS);
+    if (rows.size() == ALL_ROWS) {
+      return Optional.empty();
+    }
+    Map<String, ValueWithRow<T>> newest = new HashMap<>();
+    for (OperationRow row : rows) {
+      row.as(type)
+          .filter(value -> value.restaurantId().equals(restaurantId))
+          .ifPresent(value -> newest.putIfAbsent(dish.apply(value), new ValueWithRow<>(value, row)));
+    }
+    return Optional.of(newest);
   }
 }

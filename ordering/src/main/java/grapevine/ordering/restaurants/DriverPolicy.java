@@ -1,7 +1,7 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import java.util.concurrent.TimeUnit;
 
@@ -36,7 +36,7 @@ public enum DriverPolicy {
             RestaurantEdit.SetDrivers.KIND,
             RestaurantEdit::restaurantId,
             restaurantId,
-            facts)
+            facts.committed())
         .map(RestaurantEdit.SetDrivers::drivers)
         .orElse(PUBLIC);
   }

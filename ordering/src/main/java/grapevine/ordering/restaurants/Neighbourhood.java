@@ -1,6 +1,6 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 
 /**

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
@@ -47,7 +47,7 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
                 RestaurantEdit.SetPaymentMethods.KIND,
                 RestaurantEdit::restaurantId,
                 restaurantId,
-                facts)
+                facts.committed())
             .map(RestaurantEdit.SetPaymentMethods::methods)
             .orElse(isInvented ? List.of(PaymentMethod.values()) : List.of());
     Settings settings = facts.settings();
@@ -57,7 +57,7 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
             RestaurantEdit.SetStripeAccount.KIND,
             RestaurantEdit::restaurantId,
             restaurantId,
-            facts);
+            facts.committed());
     // A change of the business must not send a restaurant's money to somebody else, and an invented
     // restaurant must not take real money.
     boolean usesKeysAccount =

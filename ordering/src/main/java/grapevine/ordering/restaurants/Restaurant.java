@@ -3,10 +3,8 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
-import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.places.Place;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.text.FoldedText;
@@ -281,22 +279,14 @@ public record Restaurant(
     return terms.feeFor(terms.minimumAt(metres), metres);
   }
 
-  /**
-   * How long an order takes.
-   *
-   * @param metres the way to the customer; 0 for an order that the customer collects; null if it is
-   *     not known
-   */
-  public OrderTiming timing(Integer metres, Long wantedAtMillis) {
-    return metres == null
-        ? new OrderTiming(preparationMinutes, 0, wantedAtMillis, null, true)
-        : new OrderTiming(preparationMinutes, metres / METRES_A_MINUTE, wantedAtMillis);
-  }
-
   /** [from, to] minutes, rounded up to five. Without a distance, only those of the kitchen. */
   List<Integer> etaMinutes(Integer metres) {
-    int minutes = preparationMinutes + timing(metres, null).travelMinutes();
+    int minutes = preparationMinutes + (metres == null ? 0 : travelMinutes(metres));
     int from = (minutes + 4) / 5 * 5;
     return List.of(from, from + ETA_SPREAD_MINUTES);
+  }
+
+  public static int travelMinutes(int metres) {
+    return metres / METRES_A_MINUTE;
   }
 }

@@ -9,9 +9,9 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,9 +3,9 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 import java.util.Optional;
 import java.util.function.ToLongBiFunction;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 

@@ -2,9 +2,8 @@ package grapevine.ordering.restaurants;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.catalogue.CatalogueQueries.ListMetadata;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
@@ -45,7 +44,7 @@ public record RestaurantQueryHandler(
       return new RestaurantQuery.FoundVat(Vat.of(get.restaurantId(), facts));
     }
     if (query instanceof RestaurantQuery.GetStock get) {
-      return facts.stock(get.restaurantId(), get.itemIds());
+      return stock(get.restaurantId(), get.itemIds());
     }
     if (query instanceof RestaurantQuery.GetDrivers get) {
       return new RestaurantQuery.FoundDrivers(
@@ -141,7 +140,7 @@ public record RestaurantQueryHandler(
     if (run.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
-    StockFact stock = facts.stockOf(get.restaurantId());
+    StockFact stock = StockFacts.stockOf(get.restaurantId(), facts);
     return new RestaurantQuery.FoundMenu(
         stock.applyTo(run.get().restaurant().menu().at(get.atMillis())));
   }
@@ -184,5 +183,14 @@ public record RestaurantQueryHandler(
     }
     return new RestaurantQuery.FoundRestaurants(
         new RestaurantPage(items, null, false, List.of(), null));
+  }
+
+  private Answer stock(String restaurantId, List<String> itemIds) throws CommittedState.Outdated {
+    StockFact stock = StockFacts.stockOf(restaurantId, facts);
+    List<RestaurantQuery.StockLevel> levels = new ArrayList<>();
+    for (String itemId : itemIds.isEmpty() ? stock.portions().keySet() : itemIds) {
+      levels.add(new RestaurantQuery.StockLevel(itemId, stock.left(itemId)));
+    }
+    return new RestaurantQuery.FoundStock(restaurantId, levels);
   }
 }

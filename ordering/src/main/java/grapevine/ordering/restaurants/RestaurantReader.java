@@ -3,16 +3,14 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.answer.LastWriteRegisters;
-import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.places.OpenDataReader;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.Lexicon;
 import java.util.ArrayList;
@@ -25,12 +23,12 @@ import java.util.Optional;
  */
 public final class RestaurantReader {
   private final CommittedState committed;
-  private final QueryCaches memory;
+  private final RestaurantCaches memory;
   private final Catalogue catalogue;
   private final LastWriteRegisters registers;
   private final OpenDataReader provided;
 
-  public RestaurantReader(CommittedState committed, QueryCaches memory, Catalogue catalogue) {
+  public RestaurantReader(CommittedState committed, RestaurantCaches memory, Catalogue catalogue) {
     this.committed = committed;
     this.memory = memory;
     this.catalogue = catalogue;

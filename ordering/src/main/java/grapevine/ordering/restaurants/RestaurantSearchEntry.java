@@ -1,6 +1,5 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.text.IndexedWords;
 import grapevine.ordering.text.Lexicon;
 import java.util.ArrayList;

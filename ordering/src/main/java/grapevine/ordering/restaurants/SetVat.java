@@ -4,7 +4,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 
 /** Replaces all that a restaurant states about VAT. Of concurrent updates, the newest counts. */
 public record SetVat(String restaurantId, Vat vat, long atMillis) implements Operation {

@@ -1,5 +1,7 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import java.util.ArrayList;
@@ -107,5 +109,9 @@ public final class StockFacts {
     if (!before.equals(after)) {
       state.keep(stockKey(restaurantId), after);
     }
+  }
+
+  public static StockFact stockOf(String restaurantId, FactReader facts) throws CommittedState.Outdated {
+    return facts.find(stockKey(restaurantId), StockFact.class).orElse(StockFact.NONE);
   }
 }

@@ -2,8 +2,8 @@ package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,7 +50,7 @@ public record Vat(
   /** What a restaurant states now. */
   public static Vat of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
     return LastWriteRegisters.remembered(
-            SetVat.class, SetVat.KIND, SetVat::restaurantId, restaurantId, facts)
+            SetVat.class, SetVat.KIND, SetVat::restaurantId, restaurantId, facts.committed())
         .map(SetVat::vat)
         .orElse(NONE);
   }

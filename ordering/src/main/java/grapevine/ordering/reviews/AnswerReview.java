@@ -5,8 +5,8 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 
 /**
  * What the restaurant says to the review of an order. The newest by (lamport, call id) counts. It

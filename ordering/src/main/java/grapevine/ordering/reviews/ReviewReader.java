@@ -1,13 +1,13 @@
 package grapevine.ordering.reviews;
 
+import grapevine.ordering.state.ReadCache;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.answer.PageCursor;
-import grapevine.ordering.answer.LastWriteRegisters;
-import grapevine.ordering.answer.QueryCaches;
+import grapevine.ordering.state.PageCursor;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * Reads reviews from one committed state. If an order has several reviews, the newest by (lamport,
  * call id) counts. The index lists them newest first, too.
  */
-public record ReviewReader(CommittedState committed, QueryCaches memory) {
+public record ReviewReader(CommittedState committed, ReadCache<String, Rating> ratings) {
   /** The average of a restaurant is made from at most this many of its newest rows. */
   private static final int COUNTED = 500;
 
@@ -97,7 +97,7 @@ public record ReviewReader(CommittedState committed, QueryCaches memory) {
    * cache could grow without limit.
    */
   public Rating rating(String restaurantId) throws CommittedState.Outdated {
-    return memory.rating(restaurantId, committed, () -> readRating(restaurantId));
+    return ratings.get(restaurantId, committed, () -> readRating(restaurantId));
   }
 
   private Rating readRating(String restaurantId) throws CommittedState.Outdated {

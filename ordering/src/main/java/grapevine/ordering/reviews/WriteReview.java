@@ -6,9 +6,9 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Author;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.IndexedFields;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /** A review of an order. If there are several, the newest by (lamport, call id) counts. */

@@ -1,6 +1,6 @@
 package grapevine.ordering.shops;
 
-import grapevine.ordering.answer.LastWriteRegisters;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import java.util.Optional;
 

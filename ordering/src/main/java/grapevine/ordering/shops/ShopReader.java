@@ -1,14 +1,14 @@
 package grapevine.ordering.shops;
 
+import grapevine.ordering.places.PlaceQuery;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastWriteRegisters;
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.catalogue.DemoIllustrations;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.RestaurantReader;
@@ -54,8 +54,8 @@ public record ShopReader(FactReader facts, RestaurantReader kitchens, Restaurant
 
   /** Adds their shops to the restaurants of a list. Any other answer stays as it is. */
   public Answer addTo(Answer answer) throws CommittedState.Outdated {
-    if (answer instanceof Answer.Awaiting awaiting) {
-      return new Answer.Awaiting(addTo(awaiting.answer()), awaiting.wants());
+    if (answer instanceof PlaceQuery.Awaiting awaiting) {
+      return new PlaceQuery.Awaiting(addTo(awaiting.answer()), awaiting.wants());
     }
     if (!(answer instanceof RestaurantQuery.FoundRestaurants found)
         || facts.committed().level() < FeatureLevel.SIXTH) {
@@ -128,7 +128,7 @@ public record ShopReader(FactReader facts, RestaurantReader kitchens, Restaurant
       String id, String name, List<String> cuisines, boolean isInvented)
       throws CommittedState.Outdated {
     Optional<SetShopBranding> look =
-        LastWriteRegisters.remembered(SetShopBranding.class, ShopOperations.KIND, SetShopBranding::restaurantId, id, facts);
+        LastWriteRegisters.remembered(SetShopBranding.class, ShopOperations.KIND, SetShopBranding::restaurantId, id, facts.committed());
     Optional<String> colour = look.map(SetShopBranding::colour);
     Optional<String> cover = look.map(SetShopBranding::cover).map(Photo::path);
     if (isInvented) {

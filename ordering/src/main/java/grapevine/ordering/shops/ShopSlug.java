@@ -2,7 +2,7 @@ package grapevine.ordering.shops;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.Slug;

@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.IndexEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,7 +16,7 @@ import java.util.function.LongConsumer;
  * writer reports the keys of each row before it publishes a view with that row. So a value that is
  * still valid is right for every view from the one in which it was read. Thread-safe.
  */
-final class CacheDependencies {
+public final class CacheDependencies {
   /** A value is not cached if more keys than this have changed while it was being read. */
   static final int CHANGES_MAX = 8_192;
 
@@ -116,7 +117,7 @@ final class CacheDependencies {
   }
 
   /** A row was added or replaced by the row with this sequence number. */
-  synchronized void changed(OperationRow row, long sequence) {
+  public synchronized void changed(OperationRow row, long sequence) {
     long atMillis = row.indexEntry().atMillis();
     changed(row.callId().high(), atMillis, sequence);
     for (RowIndex index : RowIndex.values()) {
@@ -127,7 +128,7 @@ final class CacheDependencies {
     }
   }
 
-  synchronized void changed(long key, long atMillis, long sequence) {
+  public synchronized void changed(long key, long atMillis, long sequence) {
     Change change = new Change(key, atMillis, sequence);
     lastChanges.addFirst(change);
     if (lastChanges.size() > CHANGES_MAX) {

@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,8 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
 import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.orders.OrderChange;
-import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.state.CacheDependencies.Read;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables are
@@ -80,39 +78,10 @@ public final class CommittedState {
     return (T) view.recent().values().get(name, this, reading::read);
   }
 
-  /** An order's state, from memory if the order is live. Empty if there is no such order. */
-  public Optional<OrderProgress> order(CallId order) throws Outdated {
-    Optional<OrderProgress> live = liveOrder(order);
-    return live.isPresent()
-        ? live
-        : fold(order, orderAndEvents(order), progress -> WorkListUpdater.factsOf(order));
-  }
-
   /** Empty if the order is not in memory. Reads no row. */
-  public Optional<OrderProgress> liveOrder(CallId order) {
+  public <T extends LiveOrders.State> Optional<T> liveOrder(CallId order, Class<T> type) {
     dependOn(IndexKeys.ofOrder(order));
-    return isCaching ? view.recent().orders().find(order, view.sequence()) : Optional.empty();
-  }
-
-  /**
-   * Computes an order's state from its rows.
-   *
-   * @param rows the order and its events
-   * @param facts the call ids of those of the order's facts that the caller needs
-   */
-  public Optional<OrderProgress> fold(
-      CallId order, List<OperationRow> rows, Function<OrderProgress, List<CallId>> facts)
-      throws Outdated {
-    // WorkListUpdater reports the changes of an order's facts under the order's key.
-    dependOn(IndexKeys.ofOrder(order));
-    Optional<OrderProgress> progress = OrderProgress.of(order, rows);
-    for (CallId fact : progress.map(facts).orElse(List.of())) {
-      Optional<OrderChange> change = row(fact).flatMap(OrderChange::of);
-      if (change.isPresent()) {
-        progress = progress.map(before -> before.after(change.get()));
-      }
-    }
-    return progress;
+    return isCaching ? view.recent().orders().find(order, view.sequence(), type) : Optional.empty();
   }
 
   public Optional<OperationRow> operation(CallId callId) throws Outdated {
@@ -120,7 +89,11 @@ public final class CommittedState {
     return row(callId);
   }
 
-  private Optional<OperationRow> row(CallId callId) throws Outdated {
+  /**
+   * As {@link #operation}, but records no dependency. The caller must {@link #dependOn} a key under
+   * which the row's changes are reported.
+   */
+  public Optional<OperationRow> row(CallId callId) throws Outdated {
     Optional<OperationRow> recent =
         view.recent()
             .find(callId, view.sequence())

@@ -1,5 +1,7 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.IndexEntry;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -22,7 +24,7 @@ import java.util.Arrays;
  * @param op always {@link #OP}, by which the row is indexed
  */
 public record Fact(String op, String key, JsonNode value) {
-  public static final String OP = "fact";
+  public static final String OP = IndexEntry.FACT_OP;
 
   // How this record is written as JSON. Each decision reads and writes many, so no parser does it.
   private static final byte[] BEFORE_KEY =

@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
 import com.github.benmanes.caffeine.cache.Cache;
 import grapevine.common.Caches;
 import grapevine.protocol.CallId;
@@ -10,7 +11,7 @@ import java.util.Optional;
  * mostly need the same ones, and under load {@link RecentRows} keeps a row for only a second. The
  * core's thread writes, and any thread reads.
  */
-final class FactCache {
+public final class FactCache {
   private static final int BYTES_MAX = 8 << 20;
   private static final int ENTRY_BYTES = 300;
 
@@ -22,14 +23,14 @@ final class FactCache {
    *
    * @param row the newest of its call id
    */
-  void keep(OperationRow row) {
+  public void keep(OperationRow row) {
     if (row.indexEntry().kind() == OperationKind.FACT || rows.asMap().containsKey(row.callId())) {
       rows.put(row.callId(), row);
     }
   }
 
   /** Empty if the row is not kept here, or has changed after this sequence number. */
-  Optional<OperationRow> find(CallId callId, long upTo) {
+  public Optional<OperationRow> find(CallId callId, long upTo) {
     return Optional.ofNullable(rows.getIfPresent(callId)).filter(row -> row.sequence() <= upTo);
   }
 }

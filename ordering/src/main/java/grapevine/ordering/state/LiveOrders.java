@@ -2,7 +2,6 @@ package grapevine.ordering.state;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import grapevine.common.Caches;
-import grapevine.ordering.orders.OrderProgress;
 import grapevine.protocol.CallId;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -10,10 +9,16 @@ import java.util.Set;
 
 /**
  * The state of the orders that have changed lately: all open ones that fit, and the last that have
- * finished. Only {@link WorkListUpdater} writes here, and it replaces or removes an order with each row
+ * finished. Only {@code WorkListUpdater} writes here, and it replaces or removes an order with each row
  * that changes it. Any thread reads.
  */
-final class LiveOrders {
+public final class LiveOrders {
+  /** The state of one order. The package {@code orders} defines it; this cache needs only its size. */
+  public interface State {
+    /** The size of the order's rows as JSON. */
+    int bytes();
+  }
+
   /** About 15,000 orders. */
   private static final int BYTES_MAX = 48 << 20;
 
@@ -29,7 +34,7 @@ final class LiveOrders {
    * @param sequence of the row from which on this is the order's state
    * @param previous for readers whose view lacks that row; may be null
    */
-  private record Version(long sequence, OrderProgress progress, Version previous) {
+  private record Version(long sequence, State progress, Version previous) {
     /** Parsed rows take about three times the room of their JSON. */
     int bytes() {
       return 500 + 3 * progress.bytes();
@@ -42,16 +47,16 @@ final class LiveOrders {
   /**
    * The order in the view that ends at this sequence number. Empty if it must be read from rows.
    */
-  Optional<OrderProgress> find(CallId order, long upTo) {
+  public <T extends State> Optional<T> find(CallId order, long upTo, Class<T> type) {
     Version version = orders.getIfPresent(order);
     while (version != null && version.sequence > upTo) {
       version = version.previous;
     }
-    return Optional.ofNullable(version).map(Version::progress);
+    return Optional.ofNullable(version).map(Version::progress).map(type::cast);
   }
 
   /** A flood of orders that nobody answers must not slow down the writer, or displace others. */
-  void putNew(CallId order, OrderProgress progress, long sequence) {
+  public void putNew(CallId order, State progress, long sequence) {
     if (orders.estimatedSize() < CROWDED) {
       put(order, progress, sequence, true);
     }
@@ -60,7 +65,7 @@ final class LiveOrders {
   /**
    * @param isOpen whether the order is in any list of open work
    */
-  void put(CallId order, OrderProgress progress, long sequence, boolean isOpen) {
+  public void put(CallId order, State progress, long sequence, boolean isOpen) {
     Version last = orders.policy().getIfPresentQuietly(order);
     Version previous = last == null ? null : new Version(last.sequence, last.progress, null);
     orders.put(order, new Version(sequence, progress, previous));
@@ -75,7 +80,7 @@ final class LiveOrders {
     orders.invalidateAll();
   }
 
-  void remove(CallId order) {
+  public void remove(CallId order) {
     finished.remove(order);
     orders.invalidate(order);
   }

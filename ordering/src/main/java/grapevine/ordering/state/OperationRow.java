@@ -1,5 +1,7 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.IndexEntry;
 import grapevine.common.Json;
 import grapevine.common.Sha256;
 import grapevine.ordering.ErasedValues;
@@ -92,12 +94,12 @@ public record OperationRow(
     return body.fingerprint(lamport);
   }
 
-  Execution execution() {
+  public Execution execution() {
     return new Execution(dot, requestHash, contentHash());
   }
 
   /** R10: of two variants of a call id the smaller one is kept. R30: an erased one comes first. */
-  boolean isKeptOver(OperationRow other) {
+  public boolean isKeptOver(OperationRow other) {
     if (isErased() != other.isErased()) {
       return isErased();
     }

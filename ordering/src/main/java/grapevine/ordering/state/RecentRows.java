@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,12 +72,12 @@ public final class RecentRows {
   }
 
   /** Shows these rows too, but keeps new ones apart from them. */
-  RecentRows next() {
+  public RecentRows next() {
     return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), lasting, this);
   }
 
   /** Only the rows that came after {@link #next}. This object stays as it is, for its readers. */
-  RecentRows withoutOlder() {
+  public RecentRows withoutOlder() {
     return new RecentRows(byCall, indexed, listings.withoutOlder(), lasting, null);
   }
 
@@ -109,7 +110,7 @@ public final class RecentRows {
     }
   }
 
-  Optional<OperationRow> find(CallId callId, long upTo) {
+  public Optional<OperationRow> find(CallId callId, long upTo) {
     Version newest = byCall.get(callId);
     Version version = newest == null ? null : newest.asOf(upTo);
     if (version != null) {
@@ -122,7 +123,7 @@ public final class RecentRows {
     return find(callId, Long.MAX_VALUE);
   }
 
-  List<OperationRow> indexedUnder(RowIndex index, long key, OperationKind kind, long upTo) {
+  public List<OperationRow> indexedUnder(RowIndex index, long key, OperationKind kind, long upTo) {
     List<OperationRow> rows = new ArrayList<>();
     for (RecentRows part = this; part != null; part = part.older) {
       for (Indexed each = part.indexed.get(index).get(key); each != null; each = each.next) {
@@ -187,15 +188,15 @@ public final class RecentRows {
     dependencies().invalidateAll();
   }
 
-  FactCache facts() {
+  public FactCache facts() {
     return lasting.facts;
   }
 
-  LiveOrders orders() {
+  public LiveOrders orders() {
     return lasting.orders;
   }
 
-  CacheDependencies dependencies() {
+  public CacheDependencies dependencies() {
     return lasting.dependencies;
   }
 

@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Hash128;

@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.IndexEntry;
 /** The two indexes by which rows are listed ({@link IndexEntry}). */
 public enum RowIndex {
   SUBJECT("subject"),

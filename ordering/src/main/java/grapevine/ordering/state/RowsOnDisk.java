@@ -1,5 +1,7 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.execution.WorkListUpdater;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;

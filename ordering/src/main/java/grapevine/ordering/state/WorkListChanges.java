@@ -48,7 +48,7 @@ public final class WorkListChanges {
     return new WorkListChanges(byList, null);
   }
 
-  void add(Change change) {
+  public void add(Change change) {
     byList.put(change.listing.list(), new Chain(change, byList.get(change.listing.list())));
   }
 
@@ -67,7 +67,7 @@ public final class WorkListChanges {
   }
 
   /** The call ids whose entries have changed. Only to be looked up. */
-  Set<CallId> calls() {
+  public Set<CallId> calls() {
     Set<CallId> calls = before == null ? new HashSet<>() : before.calls();
     for (Chain chain : byList.values()) {
       for (Chain each = chain; each != null; each = each.older) {

@@ -2,7 +2,7 @@ package grapevine.ordering.state;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.protocol.CallId;
 
 /**
@@ -28,7 +28,7 @@ public record WorkListEntry(long list, ListCursor place, long version, Position 
     return DerivedIds.orderId(Hash128.of(order()));
   }
 
-  boolean hasPlaceOf(WorkListEntry other) {
+  public boolean hasPlaceOf(WorkListEntry other) {
     return list == other.list && place.equals(other.place);
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,2 @@
-/**
- * The replicated state, as rows. {@link grapevine.ordering.state.OrderingState} executes
- * operations, {@link grapevine.ordering.state.IndexEntry} derives the index entries of their rows,
- * and {@link grapevine.ordering.state.CommittedState} reads the rows of one commit.
- */
+/** Stores the replicated state as rows, and knows no feature. {@link grapevine.ordering.state.CommittedState} reads the rows of one commit. */
 package grapevine.ordering.state;

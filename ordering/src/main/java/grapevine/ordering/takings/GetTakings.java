@@ -1,5 +1,6 @@
 package grapevine.ordering.takings;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;

@@ -2,7 +2,7 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;

@@ -1,5 +1,6 @@
 package grapevine.ordering.takings;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ReadCache;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package grapevine.ordering.takings;
 
+import grapevine.ordering.BusinessDay;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,13 +1,14 @@
 package grapevine.ordering.takings;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.time.LocalDate;

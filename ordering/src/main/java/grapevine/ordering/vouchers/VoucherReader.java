@@ -1,9 +1,10 @@
 package grapevine.ordering.vouchers;
 
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
+import grapevine.ordering.vouchers.VoucherFacts.UsesFact;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.text.VoucherCodeParser;
@@ -13,12 +14,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Finds issued and built-in vouchers in one committed state. */
-public record VoucherReader(CommittedState committed, FactReader facts, Catalogue catalogue) {
+public record VoucherReader(CommittedState committed, FactReader facts, BuiltInVouchers catalogue) {
   public Answer answer(GetVoucher get) throws CommittedState.Outdated {
     String code = get.code();
     return catalogue.hasVoucher(code)
         ? new GetVoucher.FoundVoucher(code.strip().toUpperCase(Locale.ROOT), true, 0, 0, 0)
-        : facts.voucher(meant(code).orElse(code));
+        : issuedVoucher(meant(code).orElse(code));
   }
 
   public Answer answer(ListVouchers query) throws CommittedState.Outdated {
@@ -83,7 +84,7 @@ public record VoucherReader(CommittedState committed, FactReader facts, Catalogu
   }
 
   private boolean isVoucher(String code) throws CommittedState.Outdated {
-    return catalogue.hasVoucher(code) || facts.isIssued(code);
+    return catalogue.hasVoucher(code) || issued(code).isPresent();
   }
 
   /** The limits of a built-in voucher. They apply only from a certain feature level on (R26). */
@@ -92,5 +93,38 @@ public record VoucherReader(CommittedState committed, FactReader facts, Catalogu
     return use.isPresent() && committed.level() >= FeatureLevel.ABOVE_FIRST
         ? use
         : Optional.empty();
+  }
+
+  private Answer issuedVoucher(String typed) throws CommittedState.Outdated {
+    Optional<VoucherFact> issued = issued(typed);
+    if (issued.isEmpty()) {
+      return new Answer.NotFound("VOUCHER_UNKNOWN", "no voucher has this code; check its spelling");
+    }
+    VoucherFact voucher = issued.get();
+    return new GetVoucher.FoundVoucher(
+        VoucherCode.parse(typed).orElseThrow(),
+        false,
+        voucher.discountPence(),
+        voucher.limit(),
+        voucher.used());
+  }
+
+  public boolean isUsedUp(String typed, VoucherUsageLimit use, VoucherFact issued, String customerId)
+      throws CommittedState.Outdated {
+    String code = VoucherCode.parse(typed).orElseThrow();
+    int inAll = issued == null ? uses(VoucherFacts.usesKey(code)) : issued.used();
+    boolean isCounted = use.each() != null && customerId != null;
+    return use.isUsedUp(inAll, isCounted ? uses(VoucherFacts.usesKey(code, customerId)) : 0);
+  }
+
+  private int uses(String key) throws CommittedState.Outdated {
+    return facts.find(key, UsesFact.class).map(UsesFact::uses).orElse(0);
+  }
+
+  public Optional<VoucherFact> issued(String typed) throws CommittedState.Outdated {
+    Optional<String> code = VoucherCode.parse(typed);
+    return code.isEmpty()
+        ? Optional.empty()
+        : facts.find(VoucherFacts.voucherKey(code.get()), VoucherFact.class);
   }
 }

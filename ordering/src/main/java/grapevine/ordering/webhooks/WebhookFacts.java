@@ -1,9 +1,10 @@
 package grapevine.ordering.webhooks;
 
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountFacts;
-import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.Optional;
  *
  * @param facts those of a decision, or of a committed state
  */
-public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
+public record WebhookFacts<E extends Exception>(FactSource<E> facts) {
   static final String EXCEPTIONS_KEY = "address-exceptions";
 
   /** The webhooks of one restaurant, or those for all, the oldest first. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
@@ -24,7 +25,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.state.RowsOnDisk;
@@ -259,7 +260,7 @@ final class ErasingMembers {
 
   List<MemberId> missing(String id) throws CommittedState.Outdated {
     CommittedState now = committed();
-    return ErasureProgress.in(now::fact).missing(erasure(id), now.members());
+    return erasure(id).missing(ErasureProgress.in(now::fact), now.members());
   }
 
   /** The bodies of all rows. */

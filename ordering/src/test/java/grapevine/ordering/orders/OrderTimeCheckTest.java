@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.restaurants.Restaurant;
@@ -74,7 +73,7 @@ class OrderTimeCheckTest {
     long from = LocalDate.parse(date).atStartOfDay(london).toInstant().toEpochMilli();
     long until = LocalDate.parse(date).plusDays(1).atStartOfDay(london).toInstant().toEpochMilli();
     Restaurant restaurant = Catalogue.load().restaurant(ALWAYS_OPEN).orElseThrow();
-    return CatalogueQueries.slots(
+    return OrderTimeCheck.slots(
         restaurant,
         new OrderQuery.ListSlots(ALWAYS_OPEN, null, from, until, 100, from - 86_400_000),
         Optional.empty(),
@@ -82,7 +81,7 @@ class OrderTimeCheckTest {
   }
 
   private static List<Slot> slots(String id, long from, long until, SlotCapacity quarters) {
-    return CatalogueQueries.slots(
+    return OrderTimeCheck.slots(
         Catalogue.load().restaurant(id).orElseThrow(),
         new OrderQuery.ListSlots(id, null, from, until, 100, MORNING),
         Optional.empty(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;

@@ -1,7 +1,7 @@
 package grapevine.ordering.outbox;
 
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.ForcedRules;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.answer.RowsInMemory;
 import grapevine.ordering.state.CommittedState;

@@ -8,7 +8,7 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.protocol.CallId;

@@ -1,5 +1,6 @@
 package grapevine.ordering.outbox;
 
+import grapevine.ordering.ForcedFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -10,7 +11,6 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.cluster.ClusterFacts;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Checkout;
@@ -207,7 +207,7 @@ class OutboxTest {
     want("a", "till");
     assertThat(new Member(OTHER).look()).isEmpty();
 
-    facts.keep(ClusterFacts.levelKey(), ClusterFacts.LevelFact.FIRST);
+    facts.keep(ForcedFacts.levelKey(), ForcedFacts.LevelFact.FIRST);
 
     assertThat(new Member(ONE).look()).isEmpty();
   }

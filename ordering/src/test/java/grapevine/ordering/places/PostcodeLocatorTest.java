@@ -1,8 +1,9 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.Position;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package grapevine.ordering.restaurants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,5 +1,8 @@
 package grapevine.ordering.state;
 
+import grapevine.ordering.execution.WorkListUpdater;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.IndexEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 

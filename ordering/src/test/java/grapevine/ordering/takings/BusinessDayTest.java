@@ -1,5 +1,6 @@
 package grapevine.ordering.takings;
 
+import grapevine.ordering.BusinessDay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

@@ -2,7 +2,7 @@ package grapevine.ordering.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import grapevine.common.time.Scheduler;
 import grapevine.database.BeyondRepairException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.SalvagedDatabase;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.erasure.ResubmissionFilter;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;

@@ -2,9 +2,9 @@ package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.ordering.OutboxTriggers;
+import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Outbox;
 import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;

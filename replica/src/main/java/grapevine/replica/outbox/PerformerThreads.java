@@ -1,7 +1,7 @@
 package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.OutboxInput;

@@ -4,7 +4,7 @@ import com.interaso.webpush.VapidKeys;
 import com.interaso.webpush.WebPush;
 import grapevine.common.Json;
 import grapevine.common.tls.VapidKey;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.outbox.Action;

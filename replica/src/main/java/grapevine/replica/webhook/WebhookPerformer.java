@@ -3,7 +3,7 @@ package grapevine.replica.webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import grapevine.common.Json;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;

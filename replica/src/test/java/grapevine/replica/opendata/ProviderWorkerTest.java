@@ -1,5 +1,6 @@
 package grapevine.replica.opendata;
 
+import grapevine.ordering.places.PlaceQuery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -228,7 +229,7 @@ class ProviderWorkerTest {
 
   private void assertDegraded(TestFrontEnd link) {
     Answer found = find(link);
-    assertThat(found).isInstanceOf(Answer.Awaiting.class);
+    assertThat(found).isInstanceOf(PlaceQuery.Awaiting.class);
     assertThat(shown(found)).isNotEmpty().allMatch(RestaurantSummary::degraded);
   }
 
@@ -248,7 +249,7 @@ class ProviderWorkerTest {
   }
 
   private static List<RestaurantSummary> shown(Answer answer) {
-    Answer found = answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
+    Answer found = answer instanceof PlaceQuery.Awaiting awaiting ? awaiting.answer() : answer;
     return ((RestaurantQuery.FoundRestaurants) found).page().items();
   }
 }

@@ -1,10 +1,10 @@
 package grapevine.simulator.check;
 
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.WorkListUpdater;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
@@ -28,14 +28,14 @@ final class OrderCacheChecker {
   void add(Operation operation) {
     if (ExecutedOrders.isOfAnOrder(operation)) {
       DerivedIds.callIdOf(operation.orderId())
-          .ifPresent(order -> orders.computeIfAbsent(order, WorkListUpdater::factsOf));
+          .ifPresent(order -> orders.computeIfAbsent(order, OrderProgressReader::factsOf));
     }
   }
 
   void requireSame(MemberId member, CommittedState state) throws CommittedState.Outdated {
     Map<CallId, Folded> known = last.computeIfAbsent(member, any -> new LinkedHashMap<>());
     for (CallId order : orders.keySet()) {
-      Optional<OrderProgress> live = state.liveOrder(order);
+      Optional<OrderProgress> live = new OrderProgressReader(state).live(order);
       if (live.isEmpty()) {
         continue;
       }

@@ -15,7 +15,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;

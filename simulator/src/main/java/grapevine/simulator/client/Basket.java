@@ -2,13 +2,13 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import java.util.List;
 
 /** The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price is the sum of the order lines. */

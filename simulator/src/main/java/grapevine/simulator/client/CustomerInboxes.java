@@ -1,7 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SetEmail;

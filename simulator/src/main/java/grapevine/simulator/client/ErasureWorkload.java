@@ -8,7 +8,7 @@ import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
@@ -233,7 +233,7 @@ public final class ErasureWorkload extends Workload {
     for (WorkListEntry open : state.listed(ListRange.all(Erasure.OPEN), 1)) {
       Erasure erasure = state.fact(open, Erasure.class);
       return Optional.of(
-          erasure + " misses " + ErasureProgress.in(state::fact).missing(erasure, state.members()));
+          erasure + " misses " + erasure.missing(ErasureProgress.in(state::fact), state.members()));
     }
     return inKitchen(state).stream().findFirst().map(open -> open.orderId() + " stays open");
   }

@@ -5,7 +5,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.RestaurantConfiguration;

@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.Order;

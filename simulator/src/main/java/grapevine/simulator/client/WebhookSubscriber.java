@@ -2,7 +2,7 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;

@@ -2,7 +2,7 @@ package grapevine.simulator.disk;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.ForcedRules;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;

@@ -1,6 +1,6 @@
 package grapevine.simulator.disk;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;

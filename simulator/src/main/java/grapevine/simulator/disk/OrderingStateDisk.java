@@ -1,14 +1,14 @@
 package grapevine.simulator.disk;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.WrittenRows;

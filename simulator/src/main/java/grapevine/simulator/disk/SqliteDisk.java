@@ -4,7 +4,7 @@ import grapevine.database.ClusterRestore;
 import grapevine.database.QueryReader;
 import grapevine.database.ReplicaDatabase;
 import grapevine.database.SnapshotInstall;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;

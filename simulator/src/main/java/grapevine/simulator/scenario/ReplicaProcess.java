@@ -1,6 +1,6 @@
 package grapevine.simulator.scenario;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;

@@ -6,7 +6,7 @@ import grapevine.ordering.erasure.AdvanceErasure;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.erasure.ErasureProgress;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaCall;
@@ -78,7 +78,7 @@ final class ScenarioErasures {
             .orElseThrow(() -> new IllegalArgumentException(name + " knows of no erasure"));
     ReplicaProcess process = cluster.process(name);
     List<MemberId> missing =
-        process.read(state -> ErasureProgress.in(state::fact).missing(erasure, state.members()));
+        process.read(state -> erasure.missing(ErasureProgress.in(state::fact), state.members()));
     String rows =
         process.rows().stream()
             .flatMap(row -> row.as(PlaceOrder.class).stream())

@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.ProviderListPage;

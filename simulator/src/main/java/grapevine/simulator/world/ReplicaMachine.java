@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.CallId;

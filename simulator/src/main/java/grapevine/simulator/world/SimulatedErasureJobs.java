@@ -2,7 +2,7 @@ package grapevine.simulator.world;
 
 import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;

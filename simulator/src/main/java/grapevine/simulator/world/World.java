@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.deliveries;
 
+import grapevine.ordering.deliveries.OfferResponses;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
@@ -15,7 +16,7 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.places.Postcode;
@@ -147,7 +148,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
       ClusterCall call, OfferArea area, int limit, String cursor) {
     List<String> districts = area.centre() == null ? area.districts() : null;
     return call.ask(new DeliveryQuery.ListOffersNear(area, limit, cursor, calls.nowMillis()))
-        .thenApply(seen -> OrderResponse.of(seen.answer(), seen.durability()))
+        .thenApply(seen -> OfferResponses.of(seen.answer(), seen.durability()))
         .thenApply(page -> Reply.json(200, new Offers(page, districts)));
   }
 

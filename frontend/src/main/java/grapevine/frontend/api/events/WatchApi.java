@@ -1,5 +1,6 @@
 package grapevine.frontend.api.events;
 
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerPermissions;
@@ -20,7 +21,7 @@ import grapevine.frontend.watch.StreamOpeningQueue;
 import grapevine.frontend.watch.Watch;
 import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.WatchTarget;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
@@ -134,8 +135,8 @@ public final class WatchApi {
     CompletableFuture<WatchTarget> thing =
         switch (kind) {
           case "order:" -> checkOrder(call, PathIds.order(id));
-          case "orders:" -> checkBoard(call, board(id, WatchTarget.Status.OPEN));
-          case "later:" -> checkBoard(call, board(id, WatchTarget.Status.LATER));
+          case "orders:" -> checkBoard(call, board(id, KitchenFilter.OPEN));
+          case "later:" -> checkBoard(call, board(id, KitchenFilter.LATER));
           case "offers" -> checkOffers(call, Watch.OFFERS_MAX);
           case "own:" -> checkOwnOffers(call, PathIds.restaurant(id));
           case "claimed" -> checkClaimed(call, WatchTarget.LIST_MAX);
@@ -146,7 +147,7 @@ public final class WatchApi {
     return thing.thenApply(it -> Watch.changes(name, it));
   }
 
-  private static WatchTarget.KitchenBoard board(String restaurantId, WatchTarget.Status status) {
+  private static WatchTarget.KitchenBoard board(String restaurantId, KitchenFilter status) {
     return new WatchTarget.KitchenBoard(PathIds.restaurant(restaurantId), status, WatchTarget.LIST_MAX);
   }
 

@@ -14,7 +14,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.CourierApproval;
-import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.StuckReason;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderQuery;

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.frontend.api.BodyCache;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerPermissions;
@@ -11,8 +12,8 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
-import grapevine.ordering.WatchTarget;
-import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.watch.WatchTarget;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.concurrent.CompletableFuture;
 
@@ -98,11 +99,11 @@ public final class OrderApi {
   /** Which orders of a restaurant are asked for. */
   public static WatchTarget.KitchenBoard board(ApiRequest request) {
     String restaurantId = PathIds.restaurant(request);
-    WatchTarget.Status status =
+    KitchenFilter status =
         switch (request.parameters().text("status").orElse("open")) {
-          case "open" -> WatchTarget.Status.OPEN;
-          case "later" -> WatchTarget.Status.LATER;
-          case "all" -> WatchTarget.Status.ALL;
+          case "open" -> KitchenFilter.OPEN;
+          case "later" -> KitchenFilter.LATER;
+          case "all" -> KitchenFilter.ALL;
           default -> throw QueryParameters.refusal("status must be open, later or all.");
         };
     return new WatchTarget.KitchenBoard(restaurantId, status, Paging.limit(request.parameters()));

@@ -7,7 +7,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderFold;

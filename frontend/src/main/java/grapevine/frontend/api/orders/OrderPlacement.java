@@ -6,7 +6,7 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;

@@ -11,7 +11,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.answer.OrderResponse;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;

@@ -23,7 +23,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.OrderTiming;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;

@@ -43,7 +43,7 @@ public final class OpenDataQueries {
     this.clock = clock;
   }
 
-  /** Returns the best answer so far, and never an {@link Answer.Awaiting}. */
+  /** Returns the best answer so far, and never a {@link PlaceQuery.Awaiting}. */
   public <A extends Answer> CompletableFuture<QueryResult<A>> ask(ClusterCall call, Query<A> query) {
     return call.askOpen(query).thenCompose(first -> best(call, query, first));
   }
@@ -68,7 +68,7 @@ public final class OpenDataQueries {
 
   private CompletableFuture<QueryResult<Answer>> better(
       ClusterCall call, Query<?> query, QueryResult<Answer> first) {
-    if (!(first.answer() instanceof Answer.Awaiting awaiting)) {
+    if (!(first.answer() instanceof PlaceQuery.Awaiting awaiting)) {
       return CompletableFuture.completedFuture(first);
     }
     if (!want(call, awaiting.wants()) || !places.tryAcquire()) {
@@ -86,7 +86,7 @@ public final class OpenDataQueries {
     return call.askLater(query, PAUSE_MILLIS)
         .thenCompose(
             seen ->
-                seen.answer() instanceof Answer.Awaiting awaiting && want(call, awaiting.wants())
+                seen.answer() instanceof PlaceQuery.Awaiting awaiting && want(call, awaiting.wants())
                     ? again(call, query, seen, untilNanos)
                     : CompletableFuture.completedFuture(seen))
         // If asking again fails, the last answer is still good.

@@ -2,7 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.text.ParsedDistricts;

@@ -7,7 +7,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import grapevine.frontend.fake.Devices;
 import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.outbox.Action;

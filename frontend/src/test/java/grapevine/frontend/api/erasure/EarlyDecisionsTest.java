@@ -10,7 +10,7 @@ import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.util.List;

@@ -10,7 +10,7 @@ import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.mail.MailKeys;

@@ -11,7 +11,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuarterHour;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;

@@ -14,7 +14,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

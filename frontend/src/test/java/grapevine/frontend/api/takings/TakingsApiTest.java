@@ -10,7 +10,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.BusinessDay;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

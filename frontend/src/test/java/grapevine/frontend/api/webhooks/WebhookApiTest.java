@@ -15,7 +15,7 @@ import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.CommittedStateSource;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.outbox.Action;

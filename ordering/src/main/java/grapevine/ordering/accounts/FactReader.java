@@ -1,0 +1,70 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedFacts.DecisionFact;
+import grapevine.ordering.accounts.AccountFacts.AccountFact;
+import grapevine.ordering.accounts.AccountFacts.NameFact;
+import grapevine.ordering.accounts.AccountFacts.OwnerFact;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.state.CommittedState;
+import grapevine.protocol.CallId;
+import java.util.Optional;
+
+/** Reads the facts that forced updates have left, from one committed state. */
+public record FactReader(CommittedState committed, boolean isDemo) {
+  public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
+    Optional<UniqueName> unique = UniqueName.parse(name);
+    if (unique.isEmpty()) {
+      return new Answer.Invalid("FIELD_INVALID", "/name", "no name can be written like this");
+    }
+    Optional<NameFact> fact = named(kind, unique.get());
+    return new AccountQuery.FoundName(
+        kind,
+        fact.map(NameFact::name).orElse(unique.get().shown()),
+        fact.map(NameFact::owner).orElse(null));
+  }
+
+  /** The owner of the name as it is spelled, or else of one that reads alike. */
+  public Optional<NameFact> named(NameKind kind, UniqueName name) throws CommittedState.Outdated {
+    Optional<NameFact> exact = find(AccountFacts.nameKey(kind, name.key()), NameFact.class);
+    return exact.isPresent() || name.alike().equals(name.key())
+        ? exact
+        : find(AccountFacts.nameKey(kind, name.alike()), NameFact.class);
+  }
+
+  /** Empty while the restaurant belongs to nobody. */
+  public Optional<String> ownerOf(String restaurantId) throws CommittedState.Outdated {
+    return remembered(AccountFacts.ownerKey(restaurantId), OwnerFact.class)
+        .map(OwnerFact::accountId);
+  }
+
+  public Optional<Account> account(String accountId) throws CommittedState.Outdated {
+    return remembered(AccountFacts.accountKey(accountId), AccountFact.class)
+        .map(fact -> fact.toAccount(accountId));
+  }
+
+  public Settings settings() throws CommittedState.Outdated {
+    return Settings.of(
+        remembered(SettingsFact.KEY, SettingsFact.class).orElse(SettingsFact.NONE), isDemo);
+  }
+
+  /** For facts that many queries need, and that hardly ever change. */
+  public <T> Optional<T> remembered(String key, Class<T> type) throws CommittedState.Outdated {
+    return committed.cached(key, () -> find(key, type));
+  }
+
+  public boolean isDecided(CallId callId) throws CommittedState.Outdated {
+    return find(ForcedFacts.decisionKey(callId), DecisionFact.class).isPresent();
+  }
+
+  public <T> Optional<T> find(String key, Class<T> type) throws CommittedState.Outdated {
+    return committed.fact(key, type);
+  }
+
+  public boolean permits(Viewer viewer, Permission permission, String restaurantId)
+      throws CommittedState.Outdated {
+    return viewer.may(permission, restaurantId, ownerOf(restaurantId).orElse(null));
+  }
+}

@@ -1,0 +1,173 @@
+package grapevine.ordering.audit;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.CourierApproval;
+import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.SetRestaurantOwner;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.office.AuditedAction;
+import grapevine.ordering.office.AuditedAction.Kind;
+import grapevine.ordering.office.SettingChange;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.webhooks.SetAddressAllowlist;
+import grapevine.ordering.webhooks.WebhookFacts;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Which operations of all features use special rights, and what the record says of each. */
+public final class AuditedActions {
+  /** Only owners and operators can make these. */
+  private static final Set<Class<?>> ALWAYS =
+      Set.of(RefundOrder.class, MarkRefundRepaid.class, IssueLink.class);
+
+  /** Of these, others can make only some, and only for themselves. */
+  private static final Set<Class<?>> BY_OPERATORS =
+      Set.of(
+          ApproveCourier.class,
+          CreateAccount.class,
+          DeleteAccount.class,
+          SetRestaurantOwner.class,
+          ChangeSettings.class,
+          SetAddressAllowlist.class,
+          RequestErasure.class,
+          OrderCommand.class,
+          RemoveOrderItems.class);
+
+  private AuditedActions() {}
+
+  /** Whether the record wants an entry when this is decided in the forced sequence. */
+  public static boolean isSpecial(Operation operation, boolean isByOperator) {
+    return ALWAYS.contains(operation.getClass())
+        || (isByOperator && BY_OPERATORS.contains(operation.getClass()));
+  }
+
+  /**
+   * What the operation does if it wins. Empty if it would change nothing, like a request that is
+   * repeated without a key.
+   */
+  public static Optional<AuditedAction> of(Operation operation, ForcedState before) {
+    if (operation instanceof ApproveCourier approve) {
+      return approval(approve, before);
+    }
+    if (operation instanceof CreateAccount create) {
+      return when(
+          before.get(AccountFacts.accountKey(create.accountId())).isEmpty(),
+          ofAccount(Kind.ACCOUNT_CREATED, create.accountId()).with("role", create.role()));
+    }
+    if (operation instanceof DeleteAccount delete) {
+      return living(delete.accountId(), before)
+          .map(account -> ofAccount(Kind.ACCOUNT_DELETED, account.id()));
+    }
+    if (operation instanceof SetRestaurantOwner give) {
+      return ownership(give, before);
+    }
+    if (operation instanceof IssueLink issue) {
+      return link(issue.link(), before);
+    }
+    if (operation instanceof ChangeSettings change) {
+      return settings(SettingChange.of(change, SettingsFact.in(before).chosen()));
+    }
+    if (operation instanceof SetAddressAllowlist set) {
+      List<String> old = new WebhookFacts<RuntimeException>(before::find).exceptions();
+      return old.equals(set.addresses())
+          ? Optional.empty()
+          : settings(List.of(new SettingChange("addressExceptions", old, set.addresses())));
+    }
+    if (operation instanceof RequestErasure ask) {
+      return when(before.get(Erasure.key(ask.id())).isEmpty(), erasure(ask));
+    }
+    return ofOrder(operation);
+  }
+
+  private static Optional<AuditedAction> approval(ApproveCourier approve, ForcedState before) {
+    CourierApproval wanted = approve.approved() ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN;
+    Kind kind = approve.approved() ? Kind.COURIER_APPROVED : Kind.APPROVAL_WITHDRAWN;
+    return living(approve.accountId(), before)
+        .filter(account -> account.standingOrFirst().approval() != wanted)
+        .map(account -> ofAccount(kind, account.id()));
+  }
+
+  private static Optional<AuditedAction> ownership(SetRestaurantOwner give, ForcedState before) {
+    String owner =
+        before
+            .find(AccountFacts.ownerKey(give.restaurantId()), AccountFacts.OwnerFact.class)
+            .map(AccountFacts.OwnerFact::accountId)
+            .orElse(null);
+    return when(
+        !Objects.equals(owner, give.accountId()),
+        give.accountId() == null
+            ? AuditedAction.of(Kind.OWNER_REMOVED, owner, give.restaurantId(), null)
+            : AuditedAction.of(Kind.RESTAURANT_GIVEN, give.accountId(), give.restaurantId(), null));
+  }
+
+  /** Front ends hand out no link that cannot be used. */
+  private static Optional<AuditedAction> link(OneTimeLink link, ForcedState before) {
+    return when(
+        link.<RuntimeException>holds(before::find),
+        link.purpose() == OneTimeLink.Purpose.RESET
+            ? ofAccount(Kind.RESET_LINK, link.accountId())
+            : AuditedAction.of(Kind.INVITATION, null, link.restaurantId(), null)
+                .with("role", link.role())
+                .with("job", link.job()));
+  }
+
+  private static Optional<AuditedAction> settings(List<SettingChange> changes) {
+    return when(
+        !changes.isEmpty(), AuditedAction.of(Kind.SETTINGS, null, null, null).with("changes", changes));
+  }
+
+  /** The erasure's own fact has all ids of its scope. */
+  private static AuditedAction erasure(RequestErasure ask) {
+    List<String> orders = ask.scope().orderIds();
+    String only = orders.size() == 1 ? orders.get(0) : null;
+    return AuditedAction.of(Kind.ERASURE, ask.scope().accountId(), null, only).with("erasureId", ask.id());
+  }
+
+  private static Optional<AuditedAction> ofOrder(Operation operation) {
+    String orderId = operation.orderId();
+    if (operation instanceof RefundOrder refund) {
+      return Optional.of(
+          AuditedAction.of(Kind.REFUND, null, refund.restaurantId(), orderId).with("pence", refund.pence()));
+    }
+    if (operation instanceof MarkRefundRepaid mark) {
+      return Optional.of(
+          AuditedAction.of(Kind.REFUND_REPAID, null, null, orderId).with("refundId", mark.refundId()));
+    }
+    if (operation instanceof RemoveOrderItems shorten) {
+      return Optional.of(
+          AuditedAction.of(Kind.ORDER_SHORTENED, null, null, orderId).with("lines", shorten.lines()));
+    }
+    return when(
+        operation instanceof OrderCommand command && command.kind() == OrderCommandKind.CANCEL,
+        AuditedAction.of(Kind.ORDER_CANCELLED, null, null, orderId));
+  }
+
+  private static Optional<Account> living(String accountId, ForcedState state) {
+    return AccountFacts.<RuntimeException>living(state::find, accountId)
+        .map(fact -> fact.toAccount(accountId));
+  }
+
+  private static AuditedAction ofAccount(Kind kind, String accountId) {
+    return AuditedAction.of(kind, accountId, null, null);
+  }
+
+  private static Optional<AuditedAction> when(boolean isDone, AuditedAction deed) {
+    return isDone ? Optional.of(deed) : Optional.empty();
+  }
+}

@@ -1,0 +1,27 @@
+package grapevine.ordering.deliveries;
+
+import grapevine.ordering.orders.OrderResponse;
+import java.util.stream.IntStream;
+import java.util.List;
+import grapevine.ordering.orders.Order;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+/** Converts delivery offers to the form in which the API returns them. */
+public final class OfferResponses {
+  private OfferResponses() {}
+
+  /** An offer in a courier's area. */
+  record NearbyOffer(int distanceMetres, @JsonUnwrapped OrderResponse order) {}
+
+  public static OrderResponse.Page of(DeliveryQuery.FoundOffers offers, int durability) {
+    List<Order> orders = offers.page().items();
+    return new OrderResponse.Page(
+        IntStream.range(0, orders.size())
+            .mapToObj(i -> at(OrderResponse.of(orders.get(i), durability), offers.metres().get(i)))
+            .toList(),
+        offers.page().nextCursor());
+  }
+
+  private static Object at(OrderResponse order, int metres) {
+    return metres == OfferArea.UNMEASURED ? order : new NearbyOffer(metres, order);
+  }
+}

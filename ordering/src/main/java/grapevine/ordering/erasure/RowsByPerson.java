@@ -1,0 +1,79 @@
+package grapevine.ordering.erasure;
+
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.OperationKind;
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.mail.AccountMail;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.notifications.Notification;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Lists what each person has written or registered, and the mails and push messages to a person or
+ * about an order. The indexes of these rows are taken by their threads and restaurants, so an
+ * export or an erasure would otherwise have to read all rows.
+ */
+public final class RowsByPerson {
+  /** The kinds of operations that have an author. */
+  public static final List<OperationKind> KINDS =
+      List.of(PostNotice.KIND, PostMessage.KIND, WriteReview.KIND);
+
+  private static final String ACCOUNT_NAME = AccountFacts.nameKey(NameKind.ACCOUNT, "");
+
+  private static final String TELLING = Action.key(Notification.PREFIX);
+  private static final String ACCOUNT_MAIL = Action.key(AccountMail.PREFIX);
+
+  private RowsByPerson() {}
+
+  /** The key of the list of an account, a guest or an order. */
+  public static long by(String personId) {
+    return IndexKeys.of("authored/" + personId);
+  }
+
+  /** Empty for a row that has no author. */
+  public static List<WorkListEntry> listingsOf(OperationRow row) {
+    ListCursor place = new ListCursor(row.indexEntry().atMillis(), row.callId());
+    Stream<String> ids =
+        row.indexEntry().kind() == OperationKind.FACT ? idsIn(row) : authorOf(row).stream();
+    return ids.map(id -> new WorkListEntry(by(id), place, 0, null)).toList();
+  }
+
+  /** The owner of a name. For a mail or a push message, its reader, and its order if it has one. */
+  private static Stream<String> idsIn(OperationRow fact) {
+    String key = Fact.keyIn(fact);
+    if (key.startsWith(ACCOUNT_NAME)) {
+      return Stream.of(Json.readOwn(Fact.valueIn(fact, key), AccountFacts.NameFact.class).owner());
+    }
+    if (!key.startsWith(TELLING) && !key.startsWith(ACCOUNT_MAIL)) {
+      return Stream.empty();
+    }
+    Task task = Json.readOwn(Fact.valueIn(fact, key), Action.class).task();
+    // The details of both kinds end with the person.
+    String detail = Objects.toString(task.detail(), "");
+    String person = detail.substring(detail.lastIndexOf(' ') + 1);
+    return key.startsWith(TELLING) ? Stream.of(person, task.subject()) : Stream.of(person);
+  }
+
+  private static Optional<String> authorOf(OperationRow row) {
+    if (!KINDS.contains(row.indexEntry().kind())) {
+      return Optional.empty();
+    }
+    JsonNode by = Json.readOwn(row.body().bytes(), JsonNode.class).path("by");
+    return Optional.ofNullable(by.path("accountId").textValue())
+        .or(() -> Optional.ofNullable(by.path("customerId").textValue()));
+  }
+}

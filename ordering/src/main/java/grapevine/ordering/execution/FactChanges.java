@@ -1,0 +1,35 @@
+package grapevine.ordering.execution;
+
+import grapevine.ordering.ForcedState;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The facts as one decision sees them: the stored facts, with the changes that it has made so far.
+ */
+final class FactChanges implements ForcedState {
+  private final Function<String, Optional<byte[]>> before;
+  private final Map<String, byte[]> changed = new LinkedHashMap<>();
+
+  FactChanges(Function<String, Optional<byte[]>> before) {
+    this.before = before;
+  }
+
+  @Override
+  public Optional<byte[]> get(String key) {
+    byte[] now = changed.get(key);
+    return now == null ? before.apply(key) : Optional.of(now);
+  }
+
+  @Override
+  public void put(String key, byte[] fact) {
+    changed.put(key, fact);
+  }
+
+  /** The changes, in the order in which they were made. */
+  Map<String, byte[]> all() {
+    return changed;
+  }
+}

@@ -1,0 +1,42 @@
+package grapevine.ordering.execution;
+
+import grapevine.ordering.state.WorkListFact;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.OperationKind;
+import grapevine.common.Json;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.OrderPaymentIssues;
+import grapevine.ordering.webhooks.Webhook;
+import java.util.List;
+import java.util.Map;
+
+/** The types of {@link WorkListFact}s, of all features. */
+public final class WorkListFacts {
+  /** By the first part of their keys. */
+  private static final Map<String, Class<? extends WorkListFact>> TYPES =
+      Map.ofEntries(
+          Map.entry("action", Action.class),
+          Map.entry("comparison", Reconciliation.class),
+          Map.entry("erasure", Erasure.class),
+          Map.entry("money-cases", OrderPaymentIssues.class),
+          Map.entry("webhook", Webhook.class));
+
+  private WorkListFacts() {}
+
+  /** Empty for all rows but those of listed facts. */
+  public static List<WorkListEntry> listingsOf(OperationRow row) {
+    if (row.indexEntry().kind() != OperationKind.FACT) {
+      return List.of();
+    }
+    String key = Fact.keyIn(row);
+    Class<? extends WorkListFact> type = TYPES.get(ForcedFacts.kindOf(key));
+    return type == null
+        ? List.of()
+        : Json.readOwn(Fact.valueIn(row, key), type).listings(row.callId());
+  }
+}

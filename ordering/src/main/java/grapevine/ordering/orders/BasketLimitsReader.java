@@ -1,0 +1,66 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.accounts.FactReader;
+import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.Map;
+import java.util.HashMap;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.restaurants.StockFacts;
+import grapevine.ordering.orders.OrderFacts.QuartersFact;
+import grapevine.ordering.orders.OrderFacts.QuarterLimitFact;
+/** Reads what can limit a basket: the stock, the uses of its voucher, and full time slots. */
+record BasketLimitsReader(FactReader facts, VoucherReader vouchers) {
+  /** The longest preparation and travel time that an order can have. */
+  private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
+
+  /**
+   * The limits for a basket.
+   *
+   * @param builtIn how often its voucher may be used, if it is a built-in voucher with a limit
+   * @param customerId the customer who has the basket; null if not known
+   */
+  BasketLimits limits(
+      QuoteRequest basket, Optional<VoucherUsageLimit> builtIn, String customerId, long atMillis)
+      throws CommittedState.Outdated {
+    if (!isAnyDecided()) {
+      return BasketLimits.NONE;
+    }
+    VoucherFact issued = builtIn.isPresent() ? null : vouchers.issued(basket.voucher()).orElse(null);
+    VoucherUsageLimit use =
+        builtIn.orElse(issued == null ? null : new VoucherUsageLimit(issued.limit(), issued.each()));
+    boolean isUsedUp = use != null && vouchers.isUsedUp(basket.voucher(), use, issued, customerId);
+    // An order for now may count for a quarter of the next day.
+    long from = basket.wantedAt() == null ? atMillis : basket.wantedAtMillis();
+    SlotCapacity quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
+    return new BasketLimits(
+        StockFacts.stockOf(basket.restaurantId(), facts), issued, isUsedUp, quarters, facts.settings().serviceFee());
+  }
+
+  /** The limit of a restaurant, and the orders for all days that begin between these times. */
+  SlotCapacity quarters(String restaurantId, long fromMillis, long untilMillis)
+      throws CommittedState.Outdated {
+    Optional<Integer> perQuarter =
+        facts.find(OrderFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
+            .map(QuarterLimitFact::perQuarter);
+    if (perQuarter.isEmpty()) {
+      return SlotCapacity.UNLIMITED;
+    }
+    Map<Long, QuartersFact> taken = new HashMap<>();
+    for (long day = QuarterHour.dayOf(fromMillis); day <= QuarterHour.dayOf(untilMillis); day++) {
+      taken.put(
+          day,
+          facts.find(OrderFacts.quartersKey(restaurantId, day), QuartersFact.class)
+              .orElse(QuartersFact.NONE));
+    }
+    return new SlotCapacity(perQuarter.get(), taken);
+  }
+
+  /** Saves look-ups: there are no facts before the first forced update. */
+  private boolean isAnyDecided() {
+    return facts.committed().timestamps().value().forced() > 0;
+  }
+}

@@ -1,0 +1,60 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.CommittedState;
+import java.util.function.Function;
+import java.util.Optional;
+import java.util.List;
+import grapevine.protocol.CallId;
+import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.DerivedIds;
+import grapevine.common.Hash128;
+/** Reads the current state of orders from one committed state: from memory, or else from rows. */
+public record OrderProgressReader(CommittedState committed) {
+  /** The call ids of the facts about an order: claim, reservation, payment record and announcements. */
+  public static List<CallId> factsOf(CallId order) {
+    String orderId = DerivedIds.orderId(Hash128.of(order));
+    return List.of(
+        Fact.callId(OrderFacts.claimKey(orderId)),
+        Fact.callId(OrderFacts.reservationKey(orderId)),
+        Fact.callId(Payment.key(orderId)),
+        Fact.callId(WebhookFacts.announcedKey(orderId)));
+  }
+
+  /** An order's state, from memory if the order is live. Empty if there is no such order. */
+  public Optional<OrderProgress> find(CallId order) throws CommittedState.Outdated {
+    Optional<OrderProgress> live = live(order);
+    return live.isPresent()
+        ? live
+        : fold(order, committed.orderAndEvents(order), progress -> factsOf(order));
+  }
+
+  /** Empty if the order is not in memory. Reads no row. */
+  public Optional<OrderProgress> live(CallId order) {
+    return committed.liveOrder(order, OrderProgress.class);
+  }
+
+  /**
+   * Computes an order's state from its rows.
+   *
+   * @param rows the order and its events
+   * @param facts the call ids of those of the order's facts that the caller needs
+   */
+  Optional<OrderProgress> fold(
+      CallId order, List<OperationRow> rows, Function<OrderProgress, List<CallId>> facts)
+      throws CommittedState.Outdated {
+    // WorkListUpdater reports the changes of an order's facts under the order's key.
+    committed.dependOn(IndexKeys.ofOrder(order));
+    Optional<OrderProgress> progress = OrderProgress.of(order, rows);
+    for (CallId fact : progress.map(facts).orElse(List.of())) {
+      Optional<OrderChange> change = committed.row(fact).flatMap(OrderChange::of);
+      if (change.isPresent()) {
+        progress = progress.map(before -> before.after(change.get()));
+      }
+    }
+    return progress;
+  }
+}

@@ -1,0 +1,63 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.text.AllergyWords;
+import java.util.List;
+
+/**
+ * An order as clients get it: with what a front end can tell without asking the cluster.
+ *
+ * @param number the short number that people call out
+ * @param answerBy until when the restaurant must answer; null if it has answered
+ * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
+ * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param toCollectPence this and the rest as in {@link Order}
+ */
+public record OrderResponse(
+    @JsonUnwrapped Order order,
+    String number,
+    String answerBy,
+    boolean mentionsAllergy,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
+    long toCollectPence,
+    boolean paid,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unpaidPence,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long owedPence) {
+  /** A page of a list. */
+  public record Page(List<?> items, String nextCursor) {}
+
+  public static OrderResponse of(Order order, int durability) {
+    return new OrderResponse(
+        order.seenAs(order.settled(), durability),
+        OrderNumber.of(order.id()),
+        answerBy(order),
+        AllergyWords.isIn(order.note())
+            || AllergyWords.isIn(order.doorNote())
+            || order.lines().stream().anyMatch(line -> AllergyWords.isIn(line.note())),
+        order.cameByTelephone() ? true : null,
+        order.toCollectPence(),
+        order.isPaid(),
+        order.unpaidPence(),
+        order.owedPence());
+  }
+
+  /** An order right after an update that a concurrent one may still overrule. */
+  public static OrderResponse changed(Order order, int durability) {
+    return of(order.seenAs(false, durability), durability);
+  }
+
+  private static String answerBy(Order order) {
+    if (!order.status().equals(OrderStatus.PLACED.publicName())) {
+      return null;
+    }
+    return Rfc3339.ofMillis(order.answerFromMillis() + OrderTiming.ANSWER_MILLIS_MAX);
+  }
+
+  public static Page of(OrderPage page, int durability) {
+    return new Page(
+        page.items().stream().map(order -> of(order, durability)).toList(), page.nextCursor());
+  }
+
+}

@@ -1,0 +1,120 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.Restaurant;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How long an order takes, and when its customer wants it. The times are facts of the order, so
+ * later changes of the restaurant do not matter.
+ *
+ * @param wantedAtMillis null, and then not written, for as soon as possible
+ * @param dueAtMillis when the kitchen has to see the order. Lists of orders are sorted by it. Null,
+ *     and then not written, for an order that it has to see at once
+ * @param travelUnknown true if the way is not known. Then all times say when the food leaves the
+ *     restaurant. Else null, and not written
+ */
+public record OrderTiming(
+    int preparationMinutes,
+    int travelMinutes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long wantedAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean travelUnknown) {
+
+  /** How far ahead an order can be placed. */
+  public static final long AHEAD_MILLIS_MAX = TimeUnit.DAYS.toMillis(14);
+
+  /** How long a restaurant has to answer. Its kitchen sees an order so long before it cooks. */
+  public static final long ANSWER_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
+
+  private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(5);
+  private static final long SPREAD_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  public OrderTiming(int preparationMinutes, int travelMinutes, Long wantedAtMillis, Long dueAtMillis) {
+    this(preparationMinutes, travelMinutes, wantedAtMillis, dueAtMillis, null);
+  }
+
+  public OrderTiming(int preparationMinutes, int travelMinutes, Long wantedAtMillis) {
+    this(preparationMinutes, travelMinutes, wantedAtMillis, null);
+  }
+
+  /**
+   * The times of an order that is placed now.
+   *
+   * @param arrival what its quote says; null from a cluster of a lower feature level
+   * @param wantedAt in RFC 3339; null for as soon as possible
+   */
+  public static OrderTiming placed(ArrivalEstimate arrival, String wantedAt, long placedAtMillis) {
+    if (arrival == null) {
+      return null;
+    }
+    Long wanted = wantedAt == null ? null : Rfc3339.toMillis(wantedAt);
+    OrderTiming timing = new OrderTiming(arrival.preparationMinutes(), arrival.travelMinutes(), wanted);
+    long due = timing.cookAt(placedAtMillis) - ANSWER_MILLIS_MAX;
+    return new OrderTiming(
+        timing.preparationMinutes,
+        timing.travelMinutes,
+        wanted,
+        due <= placedAtMillis ? null : due,
+        arrival.travelUnknown());
+  }
+
+  /** The earliest arrival of an order that is cooked from this time on. */
+  public long after(long cookAtMillis) {
+    return cookAtMillis + TimeUnit.MINUTES.toMillis(preparationMinutes + (long) travelMinutes);
+  }
+
+  /** When the kitchen has to begin with an order that is placed at this time. */
+  public long cookAt(long placedAtMillis) {
+    return wantedAtMillis == null
+        ? placedAtMillis
+        : Math.max(placedAtMillis, wantedAtMillis - after(0));
+  }
+
+  /** The quarter of an hour that a restaurant's limit counts the order for. */
+  public long quarter(long placedAtMillis) {
+    return QuarterHour.of(wantedAtMillis == null ? after(placedAtMillis) : wantedAtMillis);
+  }
+
+  /**
+   * The range in which the order arrives. Null when it is not on its way any more.
+   *
+   * @param sinceMillis when the order was accepted, ready or picked up, whichever came last; before
+   *     that, when it was placed
+   * @param readyAtMillis when the restaurant expects it to be ready; null if it has not said it
+   */
+  public ArrivalEstimate arrival(OrderStatus status, long sinceMillis, Long readyAtMillis) {
+    long travel = TimeUnit.MINUTES.toMillis(travelMinutes);
+    long from =
+        switch (status) {
+          case AWAITING_PAYMENT, PLACED, ACCEPTED, PREPARING ->
+              readyAtMillis == null ? after(cookAt(sinceMillis)) : readyAtMillis + travel;
+          case READY, OUT_FOR_DELIVERY -> sinceMillis + travel;
+          default -> 0;
+        };
+    if (status.isFinal()) {
+      return null;
+    }
+    from = wantedAtMillis == null ? from : Math.max(from, wantedAtMillis);
+    long to = from + SPREAD_MILLIS + STEP_MILLIS - 1;
+    return new ArrivalEstimate(
+        Rfc3339.ofMillis(from - Math.floorMod(from, STEP_MILLIS)),
+        Rfc3339.ofMillis(to - Math.floorMod(to, STEP_MILLIS)),
+        preparationMinutes,
+        travelMinutes,
+        travelUnknown);
+  }
+
+  /**
+   * How long an order takes.
+   *
+   * @param metres the distance to the customer; 0 for an order that the customer collects; null if it is
+   *     not known
+   */
+  static OrderTiming of(Restaurant restaurant, Integer metres, Long wantedAtMillis) {
+    return metres == null
+        ? new OrderTiming(restaurant.preparationMinutes(), 0, wantedAtMillis, null, true)
+        : new OrderTiming(restaurant.preparationMinutes(), Restaurant.travelMinutes(metres), wantedAtMillis);
+  }
+}

@@ -1,0 +1,20 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.Position;
+import java.util.Optional;
+import java.util.List;
+/** The postcodes that ship with Grapevine. Their positions are known without any provider. */
+public interface BuiltInPostcodes {
+  /** How answers name the source of built-in data. */
+  String SOURCE = "catalogue";
+
+  List<Postcode> postcodes();
+
+  Optional<Position> position(Postcode postcode);
+
+  /** The middle of the known postcodes of an outcode. Empty if there are none. */
+  Optional<Position> middle(String outcode);
+
+  /** Sample addresses, as suggestions for a customer who has to type one. */
+  List<String> addresses(Postcode postcode);
+}

@@ -1,0 +1,10 @@
+package grapevine.ordering.vouchers;
+
+import java.util.Optional;
+/** The demo vouchers that ship with Grapevine. They are not part of the replicated state. */
+public interface BuiltInVouchers {
+  boolean hasVoucher(String code);
+
+  /** Empty for a voucher without a limit, and for any other code. */
+  Optional<VoucherUsageLimit> voucherUse(String code);
+}

@@ -1,0 +1,37 @@
+package grapevine.ordering.watch;
+
+import grapevine.ordering.Query;
+import grapevine.ordering.Answer;
+import java.util.List;
+
+/**
+ * Reads many watched things from one state. An order is sent only if the front end does not have
+ * its version, and only once, in however many lists it stands.
+ */
+public record ReadWatched(List<TargetRequest> asked, long atMillis)
+    implements Query<ReadWatched.FoundWatched> {
+
+  public ReadWatched {
+    asked = List.copyOf(asked);
+  }
+
+  /**
+   * @param known the versions of the orders that the front end has
+   */
+  public record TargetRequest(WatchTarget thing, List<Long> known) {
+    public TargetRequest {
+      known = List.copyOf(known);
+    }
+  }
+
+  /**
+   * @param sights of the things that were asked for first, at least one: as many as fit
+   */
+  public record FoundWatched(List<WatchResult> sights, List<WatchResult.OrderBody> bodies)
+      implements Answer {
+    public FoundWatched {
+      sights = List.copyOf(sights);
+      bodies = List.copyOf(bodies);
+    }
+  }
+}

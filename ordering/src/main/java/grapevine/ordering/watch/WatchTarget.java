@@ -1,0 +1,125 @@
+package grapevine.ordering.watch;
+
+import grapevine.ordering.Query;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.orders.KitchenFilter;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.accounts.AccountPermissions;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.places.OfferCell;
+import java.util.List;
+
+/**
+ * Something that event streams show. It does not say who watches, so all who watch the same thing
+ * share one read. The front end checks their rights, by the {@link WatchResult.AllowedViewers} in the
+ * answer.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "w")
+public sealed interface WatchTarget {
+  /** The longest list of a kitchen or a courier. */
+  int LIST_MAX = 1_000;
+
+  /** The {@link IndexKeys} under which replica managers announce its changes. */
+  List<Long> keys();
+
+  /** How its orders are shown. */
+  default OrderView view() {
+    return OrderView.OFFER;
+  }
+
+  record OneOrder(String orderId, OrderView view) implements WatchTarget {
+    public OneOrder(String orderId) {
+      this(orderId, OrderView.ALL);
+    }
+
+    @Override
+    public List<Long> keys() {
+      return OrderFacts.keysOf(orderId);
+    }
+  }
+
+  @JsonTypeName("board")
+  record KitchenBoard(String restaurantId, KitchenFilter status, int limit) implements WatchTarget {
+    @Override
+    public List<Long> keys() {
+      return List.of(IndexKeys.ofRestaurant(restaurantId));
+    }
+
+    @Override
+    public OrderView view() {
+      return OrderView.KITCHEN;
+    }
+
+    /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
+    public OrderQuery.ListKitchenOrders query(Viewer viewer, String cursor, long nowMillis, int level) {
+      boolean isOpenOnly = status != KitchenFilter.ALL;
+      if (level < FeatureLevel.ABOVE_FIRST) {
+        return new OrderQuery.ListKitchenOrders(restaurantId, viewer, isOpenOnly, limit, cursor);
+      }
+      Boolean later = status == KitchenFilter.LATER ? Boolean.TRUE : null;
+      Long atMillis = isOpenOnly ? Long.valueOf(nowMillis) : null;
+      return new OrderQuery.ListKitchenOrders(
+          restaurantId, viewer, isOpenOnly, limit, cursor, later, atMillis);
+    }
+  }
+
+  /** The newest offers of all restaurants. */
+  record Offers(int limit) implements WatchTarget {
+    @Override
+    public List<Long> keys() {
+      return List.of(IndexKeys.ofDeliveries(), IndexKeys.forLater(IndexKeys.ofDeliveries()));
+    }
+  }
+
+  /** The offers that are picked up in a cell or in a district. The other of the two is null. */
+  @JsonTypeName("offers-in")
+  record AreaOffers(OfferCell cell, String district) implements WatchTarget {
+    public long key() {
+      return cell == null ? IndexKeys.ofOffersIn(district) : cell.key();
+    }
+
+    @Override
+    public List<Long> keys() {
+      return List.of(key(), IndexKeys.forLater(key()));
+    }
+  }
+
+  /** What a restaurant offers to its own drivers. */
+  @JsonTypeName("offers-of")
+  record RestaurantOffers(String restaurantId, int limit) implements WatchTarget {
+    @Override
+    public List<Long> keys() {
+      return List.of(
+          IndexKeys.ofOffers(restaurantId), IndexKeys.forLater(IndexKeys.ofOffers(restaurantId)));
+    }
+  }
+
+  /**
+   * @param rights as in {@link Viewer}
+   */
+  @JsonTypeName("claimed")
+  record ClaimedDeliveries(String courier, int limit, AccountPermissions rights) implements WatchTarget {
+    @Override
+    public OrderView view() {
+      return OrderView.COURIER;
+    }
+
+    @Override
+    public List<Long> keys() {
+      return List.of(IndexKeys.ofCourier(courier));
+    }
+  }
+
+  /** The answer to a query that is not about orders: an inbox, or whether a session has ended. */
+  @JsonTypeName("answer-to")
+  record QueryTarget(Query<?> query, List<Long> keys) implements WatchTarget {
+    public QueryTarget {
+      keys = List.copyOf(keys);
+    }
+  }
+}

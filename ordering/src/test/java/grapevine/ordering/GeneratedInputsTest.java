@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import grapevine.ordering.state.CursorCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -82,12 +83,11 @@ class GeneratedInputsTest {
     Fuzz.texts(
             ROUNDS,
             random ->
-                new ListCursor(random.nextLong(), new CallId(random.nextLong(), random.nextLong()))
-                    .encode())
+                CursorCodec.encode(new ListCursor(random.nextLong(), new CallId(random.nextLong(), random.nextLong()))))
         .drive(
-            ListCursor::decode,
-            ListCursor.Refused.class,
-            (text, cursor) -> assertThat(ListCursor.decode(cursor.encode())).isEqualTo(cursor));
+            CursorCodec::decode,
+            CursorCodec.Refused.class,
+            (text, cursor) -> assertThat(CursorCodec.decode(CursorCodec.encode(cursor))).isEqualTo(cursor));
   }
 
   @Test

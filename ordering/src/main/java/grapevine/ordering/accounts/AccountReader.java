@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
@@ -147,14 +148,14 @@ public record AccountReader(CommittedState committed, FactReader facts) {
   /** The newest accounts that are wanted, without the hashes of their passwords. */
   public SearchResult search(Predicate<Account> isWanted, String cursor, int limit, int looksMax)
       throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(cursor);
+    ListCursor after = CursorCodec.decode(cursor);
     List<Account> found = new ArrayList<>();
     int looked = 0;
     for (OperationRow row :
         committed.newest(
             RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, looksMax + 1)) {
       if (looked == looksMax || found.size() == limit) {
-        return new SearchResult(new AccountPage(found, after.encode()), looked);
+        return new SearchResult(new AccountPage(found, CursorCodec.encode(after)), looked);
       }
       looked++;
       after = ListCursor.at(row);

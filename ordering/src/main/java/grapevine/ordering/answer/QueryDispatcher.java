@@ -1,5 +1,6 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
@@ -45,7 +46,6 @@ import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.ReceiptReader;
@@ -94,7 +94,7 @@ record QueryDispatcher(
   private Answer answer(Query<?> query) throws CommittedState.Outdated {
     try {
       return ofFeature(query);
-    } catch (ListCursor.Refused e) {
+    } catch (CursorCodec.Refused e) {
       return new Answer.Invalid(
           "PARAMETER_INVALID", "cursor", "not a cursor of this list: leave it out to start again");
     }

@@ -1,5 +1,6 @@
 package grapevine.ordering.deliveries;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.FactReader;
@@ -60,7 +61,7 @@ public record DeliveryQueryHandler(
   }
 
   private Answer offers(DeliveryQuery.ListOffers list) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    ListCursor after = CursorCodec.decode(list.cursor());
     String id = list.restaurantId();
     long key = id == null ? IndexKeys.ofDeliveries() : IndexKeys.ofOffers(id);
     return orders.page(
@@ -73,7 +74,7 @@ public record DeliveryQueryHandler(
   }
 
   private Answer claimed(DeliveryQuery.ListClaimed list) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    ListCursor after = CursorCodec.decode(list.cursor());
     return orders.page(
         lists.claimed(list.courier(), after, list.limit() + 1),
         list.limit(),
@@ -91,7 +92,7 @@ public record DeliveryQueryHandler(
                 RowIndex.AUDIENCE,
                 IndexKeys.ofDelivered(list.courier()),
                 OperationKind.ORDER_EVENT,
-                ListCursor.decodeOrStart(list.cursor()),
+                CursorCodec.decode(list.cursor()),
                 list.limit() + 1);
     // By id, because driver and kitchen can both end a delivery in the same moment.
     Map<String, Order> page = new LinkedHashMap<>();
@@ -106,7 +107,7 @@ public record DeliveryQueryHandler(
       }
     }
     String next =
-        rows.size() > list.limit() ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null;
+        rows.size() > list.limit() ? CursorCodec.encode(ListCursor.at(rows.get(list.limit() - 1))) : null;
     return new OrderQuery.FoundOrders(new OrderPage(List.copyOf(page.values()), next));
   }
 }

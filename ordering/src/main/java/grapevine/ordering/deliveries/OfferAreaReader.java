@@ -1,5 +1,6 @@
 package grapevine.ordering.deliveries;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.orders.Order;
@@ -26,7 +27,7 @@ public record OfferAreaReader(OpenOrderLists lists, OrderQueryHandler orders, Re
 
   public Answer answer(DeliveryQuery.ListOffersNear list) throws CommittedState.Outdated {
     ListCursor after =
-        list.cursor() == null ? ListCursor.endOf(-1) : ListCursor.decode(list.cursor());
+        list.cursor() == null ? ListCursor.endOf(-1) : CursorCodec.decode(list.cursor());
     List<NearbyOffer> near = near(list.area(), list.atMillis());
     near.removeIf(offer -> ListCursor.OLDEST_FIRST.compare(offer.rank, after) <= 0);
     near.sort(Comparator.comparing(NearbyOffer::rank, ListCursor.OLDEST_FIRST));
@@ -39,7 +40,7 @@ public record OfferAreaReader(OpenOrderLists lists, OrderQueryHandler orders, Re
         metres.add(offer.metres);
       }
     }
-    String next = near.size() > list.limit() ? near.get(list.limit() - 1).rank.encode() : null;
+    String next = near.size() > list.limit() ? CursorCodec.encode(near.get(list.limit() - 1).rank) : null;
     return new DeliveryQuery.FoundOffers(new OrderPage(page, next), metres);
   }
 

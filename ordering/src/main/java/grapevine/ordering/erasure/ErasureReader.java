@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
@@ -98,7 +99,7 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
   }
 
   private Answer list(ErasureQuery.ListErasures list) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    ListCursor after = CursorCodec.decode(list.cursor());
     long all = IndexKeys.of(Erasure.ALL);
     List<OperationRow> rows =
         state().newest(RowIndex.AUDIENCE, all, OperationKind.FACT, after, list.limit() + 1);
@@ -108,7 +109,7 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
       items.add(found(erasure, list.atMillis()));
     }
     String next =
-        rows.size() > list.limit() ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null;
+        rows.size() > list.limit() ? CursorCodec.encode(ListCursor.at(rows.get(list.limit() - 1))) : null;
     return new ErasureQuery.FoundErasures(items, next);
   }
 

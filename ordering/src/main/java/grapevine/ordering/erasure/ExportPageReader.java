@@ -1,5 +1,6 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
@@ -55,10 +56,10 @@ final class ExportPageReader {
     }
     List<Source> sources = sources();
     for (int i = from.list(); i < sources.size(); i++) {
-      ListCursor after = ListCursor.decodeOrStart(i == from.list() ? from.after() : null);
+      ListCursor after = CursorCodec.decode(i == from.list() ? from.after() : null);
       Optional<ListCursor> end = sources.get(i).list.visit(after, sources.get(i).visitor);
       if (end.isPresent()) {
-        return endingAt(i, end.get().encode());
+        return endingAt(i, CursorCodec.encode(end.get()));
       }
     }
     return new PersonalDataPage(items, null);
@@ -105,9 +106,9 @@ final class ExportPageReader {
   private boolean addMessages(String orderId, String after) throws CommittedState.Outdated {
     Optional<ListCursor> end =
         PersonalRowFinder.messagesOf(orderId, state)
-            .visit(ListCursor.decodeOrStart(after), this::addOther);
+            .visit(CursorCodec.decode(after), this::addOther);
     unfinishedOrder = end.isPresent() ? orderId : null;
-    afterMessage = end.map(ListCursor::encode).orElse(null);
+    afterMessage = end.map(CursorCodec::encode).orElse(null);
     return end.isEmpty();
   }
 

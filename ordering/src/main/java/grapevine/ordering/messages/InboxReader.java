@@ -1,9 +1,9 @@
 package grapevine.ordering.messages;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.state.PageCursor;
 import grapevine.ordering.messages.MessageReader.Found;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
@@ -65,7 +65,7 @@ record InboxReader(CommittedState committed, OrderReader orders) {
     }
     Collections.reverse(shown);
     return new MessagePage(
-        shown, at < rows.size() ? PageCursor.INBOX.after(rows.get(at - 1)) : null);
+        shown, at < rows.size() ? CursorCodec.encode(CursorCodec.Tag.INBOX, rows.get(at - 1)) : null);
   }
 
   /** Returns the ids whose messages are in the viewer's inbox and not marked as read. */

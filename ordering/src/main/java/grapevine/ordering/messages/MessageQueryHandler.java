@@ -1,8 +1,8 @@
 package grapevine.ordering.messages;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.state.PageCursor;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderQueryHandler.OrderWithRoles;
 import grapevine.ordering.orders.OrderReader;
@@ -19,7 +19,7 @@ public record MessageQueryHandler(
 
   public Answer answer(MessageQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MessageQuery.ListNotices list) {
-      ListCursor before = PageCursor.NOTICES.decode(list.cursor());
+      ListCursor before = CursorCodec.decode(CursorCodec.Tag.NOTICES, list.cursor());
       return new MessageQuery.FoundNotices(new NoticeReader(committed).list(before, list.limit()));
     }
     if (query instanceof MessageQuery.ListOrderMessages list) {
@@ -32,7 +32,7 @@ public record MessageQueryHandler(
       return thread(thread, list.cursor(), list.limit());
     }
     if (query instanceof MessageQuery.ListMessages list) {
-      ListCursor before = PageCursor.INBOX.decode(list.cursor());
+      ListCursor before = CursorCodec.decode(CursorCodec.Tag.INBOX, list.cursor());
       return new MessageQuery.FoundMessages(
           new InboxReader(committed, orders)
               .list(list.viewer(), list.unread(), before, list.limit()));
@@ -58,7 +58,7 @@ public record MessageQueryHandler(
   }
 
   private Answer thread(String thread, String cursor, int limit) throws CommittedState.Outdated {
-    ListCursor before = PageCursor.THREAD.decode(cursor);
+    ListCursor before = CursorCodec.decode(CursorCodec.Tag.THREAD, cursor);
     return new MessageQuery.FoundMessages(
         new MessageReader(committed).thread(thread, before, limit));
   }

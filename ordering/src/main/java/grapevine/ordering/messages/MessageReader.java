@@ -1,7 +1,7 @@
 package grapevine.ordering.messages;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
-import grapevine.ordering.state.PageCursor;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
@@ -41,7 +41,7 @@ record MessageReader(CommittedState committed) {
     }
     Collections.reverse(messages);
     return new MessagePage(
-        messages, rows.size() > limit ? PageCursor.THREAD.after(rows.get(limit - 1)) : null);
+        messages, rows.size() > limit ? CursorCodec.encode(CursorCodec.Tag.THREAD, rows.get(limit - 1)) : null);
   }
 
   static Optional<Found> read(OperationRow row) {

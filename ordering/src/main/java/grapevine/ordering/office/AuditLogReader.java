@@ -1,5 +1,6 @@
 package grapevine.ordering.office;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
@@ -23,7 +24,7 @@ record AuditLogReader(CommittedState committed, FactReader facts, RestaurantRead
   private static final int PAGE_BYTES_MAX = 256 << 10;
 
   OfficeQuery.FoundAuditLog page(OfficeQuery.ListAuditLog list) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    ListCursor after = CursorCodec.decode(list.cursor());
     // A fact stands in one index, which is that of its kind.
     List<OperationRow> rows = new ArrayList<>();
     for (AuditedAction.Kind kind :
@@ -37,7 +38,7 @@ record AuditLogReader(CommittedState committed, FactReader facts, RestaurantRead
     int bytes = 0;
     for (OperationRow row : rows) {
       if (items.size() == list.limit() || bytes > PAGE_BYTES_MAX) {
-        return new OfficeQuery.FoundAuditLog(items, after.encode());
+        return new OfficeQuery.FoundAuditLog(items, CursorCodec.encode(after));
       }
       byte[] value = Fact.valueIn(row, Fact.keyIn(row));
       items.add(named(Hash128.of(row.callId()).base32(), Json.readOwn(value, AuditEntry.class)));

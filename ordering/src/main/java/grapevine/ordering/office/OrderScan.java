@@ -1,5 +1,6 @@
 package grapevine.ordering.office;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Query;
 import grapevine.ordering.office.OfficeQuery.OrderResults;
 import grapevine.ordering.orders.Order;
@@ -19,8 +20,6 @@ import java.util.Optional;
  */
 abstract class OrderScan<T> {
   static final int RESTAURANTS_MAX = 200;
-  private static final char BETWEEN = '.';
-
   /** Most restaurants have few orders in question, so the batches begin small. */
   private static final int BATCH_MIN = 8;
 
@@ -55,7 +54,7 @@ abstract class OrderScan<T> {
     int finished = 0;
     for (String id : ahead) {
       if (finished == RESTAURANTS_MAX || !finish(id)) {
-        String next = (place == null ? "" : place.encode()) + BETWEEN + id;
+        String next = CursorCodec.encodeScan(new CursorCodec.ScanPosition(id, place));
         return new OrderResults(new OrderPage(found, next), looked, ahead.size() - finished);
       }
       finished++;
@@ -65,15 +64,10 @@ abstract class OrderScan<T> {
   }
 
   private NavigableSet<String> resume(NavigableSet<String> restaurantIds, String cursor) {
-    int cut = cursor.indexOf(BETWEEN);
-    if (cut < 0) {
-      throw new ListCursor.Refused();
-    }
-    String id = cursor.substring(cut + 1);
+    CursorCodec.ScanPosition from = CursorCodec.decodeScan(cursor);
     // This replica manager may not have heard of the restaurant yet.
-    place =
-        cut > 0 && restaurantIds.contains(id) ? ListCursor.decode(cursor.substring(0, cut)) : null;
-    return restaurantIds.tailSet(id, true);
+    place = restaurantIds.contains(from.restaurantId()) ? from.after() : null;
+    return restaurantIds.tailSet(from.restaurantId(), true);
   }
 
   /** Returns false if the page ends before the restaurant's orders do. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.office;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
@@ -10,7 +11,6 @@ import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.OrderPaymentIssues;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ record PaymentIssueReader(CommittedState committed, OrderQueryHandler orders) {
 
   /** One more than is shown, to know whether more follow. */
   private List<WorkListEntry> page(long list, String cursor) throws CommittedState.Outdated {
-    ListRange range = new ListRange(list, ListCursor.decodeOrStart(cursor), Long.MIN_VALUE, true);
+    ListRange range = new ListRange(list, CursorCodec.decode(cursor), Long.MIN_VALUE, true);
     return committed.listed(range, Query.DEFAULT_LIMIT + 1);
   }
 
@@ -76,7 +76,7 @@ record PaymentIssueReader(CommittedState committed, OrderQueryHandler orders) {
 
   private static String next(List<WorkListEntry> page) {
     return page.size() > Query.DEFAULT_LIMIT
-        ? page.get(Query.DEFAULT_LIMIT - 1).place().encode()
+        ? CursorCodec.encode(page.get(Query.DEFAULT_LIMIT - 1).place())
         : null;
   }
 }

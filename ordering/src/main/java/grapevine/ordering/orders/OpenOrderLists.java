@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -56,7 +57,7 @@ public record OpenOrderLists(CommittedState committed) {
    * @return null on the last page
    */
   public static String nextCursor(List<WorkListEntry> listed, int limit) {
-    return listed.size() > limit ? listed.get(limit - 1).place().encode() : null;
+    return listed.size() > limit ? CursorCodec.encode(listed.get(limit - 1).place()) : null;
   }
 
   private List<WorkListEntry> later(long list, long atMillis, ListCursor after, int limit)

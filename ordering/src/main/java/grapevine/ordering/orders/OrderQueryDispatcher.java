@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.FactReader;
@@ -65,7 +66,7 @@ public record OrderQueryDispatcher(
     if (list.atMillis() != null) {
       looks.accept(list.restaurantId(), list.atMillis());
     }
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    ListCursor after = CursorCodec.decode(list.cursor());
     String id = list.restaurantId();
     // Front ends of the first release know no orders for later, and send no time.
     long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();

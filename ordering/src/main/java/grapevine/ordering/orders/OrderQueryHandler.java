@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.Account;
@@ -94,7 +95,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
    * A guest's pages leave out the orders of the account that it became, and do not hint at them.
    */
   public Answer own(OrderQuery.ListOrders list) throws CommittedState.Outdated {
-    ListCursor at = ListCursor.decodeOrStart(list.cursor());
+    ListCursor at = CursorCodec.decode(list.cursor());
     List<Order> shown = new ArrayList<>();
     ListCursor lastShown = at;
     // One more row shows whether there is a next page.
@@ -113,7 +114,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
           continue;
         }
         if (shown.size() == list.limit()) {
-          return new OrderQuery.FoundOrders(new OrderPage(shown, lastShown.encode()));
+          return new OrderQuery.FoundOrders(new OrderPage(shown, CursorCodec.encode(lastShown)));
         }
         shown.add(withCourierName(found.get()).order());
         lastShown = at;
@@ -122,7 +123,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
         return new OrderQuery.FoundOrders(new OrderPage(shown, null));
       }
     }
-    return new OrderQuery.FoundOrders(new OrderPage(shown, at.encode()));
+    return new OrderQuery.FoundOrders(new OrderPage(shown, CursorCodec.encode(at)));
   }
 
   private Found withCourierName(Found found) throws CommittedState.Outdated {

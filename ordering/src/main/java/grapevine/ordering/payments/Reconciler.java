@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.IndexKeys;
@@ -168,7 +169,7 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
         if (isCounted(row.book) && unlisted.get(bucketOf(row.book)) > 0) {
           check(row.book);
           if (++reads == READS_MAX) {
-            return row.place.encode();
+            return CursorCodec.encode(row.place);
           }
         }
       }
@@ -196,7 +197,7 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
     /** The account's books, the one that changed last first. */
     private List<Row> books() {
       long audience = IndexKeys.of(Payment.audienceOf(known.account()));
-      ListCursor after = ListCursor.decodeOrStart(run.cursor());
+      ListCursor after = CursorCodec.decode(run.cursor());
       return states
           .newest(
               state ->
@@ -212,7 +213,7 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
           rows.size() < BOOKS_MAX
               || rows.stream()
                   .allMatch(row -> row.book.checkout().payByMillis() < report.sinceMillis());
-      return isEnd ? null : rows.get(rows.size() - 1).place.encode();
+      return isEnd ? null : CursorCodec.encode(rows.get(rows.size() - 1).place);
     }
 
     /** Whether the provider's list must have had this payment. */

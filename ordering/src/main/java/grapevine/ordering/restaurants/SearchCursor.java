@@ -1,9 +1,8 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,7 +22,7 @@ record SearchCursor(String fingerprint, long minute, String lastId, boolean isOf
     if (query.cursor() == null || query.cursor().isEmpty()) {
       return new SearchCursor(fingerprint, now, null, true);
     }
-    String text = decoded(query.cursor());
+    String text = CursorCodec.decodeText(query.cursor()).orElse("");
     int idAt = FINGERPRINT_CHARS + MINUTE_CHARS;
     if (text.length() < idAt || !text.startsWith(fingerprint)) {
       return new SearchCursor(fingerprint, now, "", false);
@@ -51,17 +50,7 @@ record SearchCursor(String fingerprint, long minute, String lastId, boolean isOf
 
   String after(String restaurantId) {
     String text = fingerprint + String.format("%0" + MINUTE_CHARS + "x", minute) + restaurantId;
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static String decoded(String cursor) {
-    try {
-      return new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      return "";
-    }
+    return CursorCodec.encodeText(text);
   }
 
   /** Equal for equal searches. The time and the page length do not matter. */

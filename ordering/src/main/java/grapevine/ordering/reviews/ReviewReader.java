@@ -1,12 +1,12 @@
 package grapevine.ordering.reviews;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ReadCache;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.PageCursor;
 import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -43,7 +43,7 @@ public record ReviewReader(CommittedState committed, ReadCache<String, Rating> r
     String restaurantId = list.restaurantId();
     int limit = list.limit();
     List<OperationRow> rows =
-        rows(restaurantId, PageCursor.REVIEWS.decode(list.cursor()), limit + 1);
+        rows(restaurantId, CursorCodec.decode(CursorCodec.Tag.REVIEWS, list.cursor()), limit + 1);
     List<ReviewPage.Item> items = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(limit, rows.size()))) {
       Optional<ReviewWithRow> written = read(row, restaurantId);
@@ -51,7 +51,7 @@ public record ReviewReader(CommittedState committed, ReadCache<String, Rating> r
         items.add(item(written.get()));
       }
     }
-    String next = rows.size() > limit ? PageCursor.REVIEWS.after(rows.get(limit - 1)) : null;
+    String next = rows.size() > limit ? CursorCodec.encode(CursorCodec.Tag.REVIEWS, rows.get(limit - 1)) : null;
     Rating rating = readRating(restaurantId);
     return new ListReviews.FoundReviews(
         new ReviewPage(restaurantId, rating.average(), rating.count(), items, next));

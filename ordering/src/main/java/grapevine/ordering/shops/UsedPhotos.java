@@ -1,5 +1,6 @@
 package grapevine.ordering.shops;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Operation;
 import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.RestaurantReader;
@@ -40,7 +41,7 @@ public record UsedPhotos(CommittedState committed, RestaurantReader kitchens) {
             RowIndex.AUDIENCE,
             ShopOperations.ALL,
             ShopOperations.KIND,
-            ListCursor.decodeOrStart(cursor),
+            CursorCodec.decode(cursor),
             PAGE_ROWS);
     Set<String> hashes = new TreeSet<>();
     Map<String, Predicate<String>> menus = new HashMap<>();
@@ -50,7 +51,7 @@ public record UsedPhotos(CommittedState committed, RestaurantReader kitchens) {
     }
     boolean isLast = read == rows.size() && read < PAGE_ROWS;
     return new ShopQuery.FoundPhotos(
-        List.copyOf(hashes), isLast ? null : ListCursor.at(rows.get(read - 1)).encode());
+        List.copyOf(hashes), isLast ? null : CursorCodec.encode(ListCursor.at(rows.get(read - 1))));
   }
 
   private void add(OperationRow row, Map<String, Predicate<String>> menus, Set<String> hashes)

@@ -1,19 +1,12 @@
 package grapevine.ordering.state;
 
 import grapevine.protocol.CallId;
-import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.Comparator;
 
 /**
- * Marks where a page of a list ended. It is opaque to clients, has a fixed length and contains no
- * secret. {@code atMillis} is what the list is sorted by: the time when a row was made, or its
- * Lamport timestamp.
+ * A position in a sorted list of rows. {@link CursorCodec} converts it to the text that clients get. {@code atMillis} is the sort key: the time when a row was created, or its Lamport timestamp.
  */
 public record ListCursor(long atMillis, CallId callId) {
-  private static final short KIND = 0x6f31;
-  private static final int BYTES = Short.BYTES + 3 * Long.BYTES;
-
   /** The start of a list, before its newest row. */
   public static final ListCursor START = new ListCursor(Long.MAX_VALUE, new CallId(-1, -1));
 
@@ -36,38 +29,4 @@ public record ListCursor(long atMillis, CallId callId) {
     return new ListCursor(row.indexEntry().atMillis(), row.callId());
   }
 
-  public String encode() {
-    ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-    bytes.putShort(KIND).putLong(atMillis).putLong(callId.high()).putLong(callId.low());
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
-  }
-
-  /** Decodes a cursor. The text is null for the first page. */
-  public static ListCursor decodeOrStart(String text) {
-    return text == null ? START : decode(text);
-  }
-
-  /**
-   * @throws Refused if the text is no cursor of this kind
-   */
-  public static ListCursor decode(String text) {
-    try {
-      ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
-      if (bytes.remaining() != BYTES || bytes.getShort() != KIND) {
-        throw new Refused();
-      }
-      return new ListCursor(bytes.getLong(), new CallId(bytes.getLong(), bytes.getLong()));
-    } catch (IllegalArgumentException notBase64) {
-      throw new Refused();
-    }
-  }
-
-  /** The text is not a cursor of this list. The query is then answered with a refusal. */
-  public static final class Refused extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    public Refused() {
-      super(null, null, false, false);
-    }
-  }
 }

@@ -1,12 +1,12 @@
 package grapevine.ordering.vouchers;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import grapevine.ordering.vouchers.VoucherFacts.UsesFact;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.text.VoucherCodeParser;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
             .find(list.lengthKey(), VoucherList.Length.class)
             .map(VoucherList.Length::codes)
             .orElse(0);
-    int number = query.cursor() == null ? total : Math.min(total, numberIn(query.cursor()));
+    int number = query.cursor() == null ? total : Math.min(total, CursorCodec.decodeVoucherNumber(query.cursor()));
     List<ListVouchers.Item> items = new ArrayList<>();
     for (int read = 0; number > 0 && read < query.limit(); number--, read++) {
       Optional<VoucherList.Entry> entry =
@@ -44,14 +44,7 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
         item(entry.get().code()).ifPresent(items::add);
       }
     }
-    return new ListVouchers.FoundVouchers(items, total, number > 0 ? "v" + number : null);
-  }
-
-  private static int numberIn(String cursor) {
-    if (!cursor.matches("v[0-9]{1,9}")) {
-      throw new ListCursor.Refused();
-    }
-    return Integer.parseInt(cursor.substring(1));
+    return new ListVouchers.FoundVouchers(items, total, number > 0 ? CursorCodec.encodeVoucherNumber(number) : null);
   }
 
   private Optional<ListVouchers.Item> item(String code) throws CommittedState.Outdated {

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.takings;
 
+import grapevine.ordering.state.CursorCodec;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.Query;
@@ -24,12 +25,12 @@ record PastOrders(ClusterCall call, String restaurantId) {
 
   /** The cursor of a list that starts with the last order of this day. */
   static String cursorAtEndOf(BusinessDay day) {
-    return ListCursor.endOf(day.endMillis() - 1).encode();
+    return CursorCodec.encode(ListCursor.endOf(day.endMillis() - 1));
   }
 
   /** Whether the page after this one can have orders of this day or a later one. */
   private static boolean continuesIn(BusinessDay day, OrderPage page) {
-    return ListCursor.decodeOrStart(page.nextCursor()).atMillis() >= day.startMillis();
+    return CursorCodec.decode(page.nextCursor()).atMillis() >= day.startMillis();
   }
 
   /**

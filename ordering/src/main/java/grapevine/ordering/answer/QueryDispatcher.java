@@ -105,10 +105,10 @@ record QueryDispatcher(
     OrderReader reader = orders.orders();
     FactReader facts = orders.facts();
     OpenOrderLists lists = new OpenOrderLists(committed);
-    RestaurantReader kitchens = new RestaurantReader(committed, memory.restaurants(), catalogue.catalogue());
-    OfferAreaReader areas = new OfferAreaReader(lists, orders, kitchens);
+    RestaurantReader restaurants = new RestaurantReader(committed, memory.restaurants(), catalogue.catalogue());
+    OfferAreaReader areas = new OfferAreaReader(lists, orders, restaurants);
     PlaceReader places = new PlaceReader(facts, catalogue.catalogue(), providers);
-    ShopReader shops = new ShopReader(facts, kitchens, memory.restaurants().profiled());
+    ShopReader shops = new ShopReader(facts, restaurants, memory.restaurants().profiled());
     ReviewReader reviews = new ReviewReader(committed, memory.ratings());
     VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
     TakingsReader takings = new TakingsReader(committed, reader, facts, memory.takings());
@@ -118,7 +118,7 @@ record QueryDispatcher(
     if (query instanceof OrderQuery<?> asked) {
       BasketQueryHandler baskets =
           new BasketQueryHandler(
-              committed, kitchens, facts, vouchers, reader, orders, catalogue, places);
+              committed, restaurants, facts, vouchers, reader, orders, catalogue, places);
       return new OrderQueryDispatcher(committed, baskets, orders, lists, facts, takings::looks)
           .answer(asked);
     }
@@ -128,7 +128,7 @@ record QueryDispatcher(
     if (query instanceof RestaurantQuery<?> asked) {
       FavouriteReader favourites = new FavouriteReader(committed);
       return shops.addTo(
-          new RestaurantQueryHandler(kitchens, reviews, favourites, facts, catalogue, places)
+          new RestaurantQueryHandler(restaurants, reviews, favourites, facts, catalogue, places)
               .answer(asked));
     }
     if (query instanceof ShopQuery<?> asked) {
@@ -142,11 +142,11 @@ record QueryDispatcher(
     }
     if (query instanceof OfficeQuery<?> asked) {
       return new OfficeQueryHandler(
-              committed, facts, orders, kitchens, memory.restaurants().profiled(), catalogue.catalogue())
+              committed, facts, orders, restaurants, memory.restaurants().profiled(), catalogue.catalogue())
           .answer(asked);
     }
     if (query instanceof ErasureQuery<?> asked) {
-      return new ErasureReader(orders, kitchens, providers).answer(asked);
+      return new ErasureReader(orders, restaurants, providers).answer(asked);
     }
     if (query instanceof PlaceQuery<?> asked) {
       return places.answer(asked);
@@ -173,11 +173,11 @@ record QueryDispatcher(
       return new Settings.FoundSettings(facts.settings());
     }
     if (query instanceof GetReceipt asked) {
-      return new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()).answer(asked);
+      return new ReceiptReader(committed, orders, restaurants, catalogue.catalogue()).answer(asked);
     }
     if (query instanceof MailQuery<?> asked) {
       return new MailReader(
-              facts, new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()))
+              facts, new ReceiptReader(committed, orders, restaurants, catalogue.catalogue()))
           .answer(asked);
     }
     GetTakings get = (GetTakings) query;

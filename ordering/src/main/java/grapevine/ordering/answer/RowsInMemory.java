@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class RowsInMemory {
   private final RecentRows rows = new RecentRows();
   private final WorkListUpdater openWork = new WorkListUpdater(RowsOnDisk.NONE);
-  private final QueryCaches memory = new QueryCaches();
+  private final QueryCaches caches = new QueryCaches();
   private long sequence;
 
   public void put(LogRecord record) {
@@ -52,7 +52,7 @@ public final class RowsInMemory {
     Optional<OperationRow> replaced = rows.newest(row.callId());
     rows.put(row);
     openWork.executed(row, replaced, rows);
-    memory.executed(row);
+    caches.executed(row);
     sequence = Math.max(sequence, row.sequence());
   }
 
@@ -61,7 +61,7 @@ public final class RowsInMemory {
    */
   public QueryResult answer(Payload query, MemberId me, Timestamps timestamps) {
     try {
-      return new QueryEngine(me, CatalogueQueries.builtIn(), memory, OpenDataMode.OFFLINE)
+      return new QueryEngine(me, CatalogueQueries.builtIn(), caches, OpenDataMode.OFFLINE)
           .answer(query, stateAt(timestamps));
     } catch (CommittedState.Outdated impossible) {
       throw new IllegalStateException("there are no tables to be outdated", impossible);

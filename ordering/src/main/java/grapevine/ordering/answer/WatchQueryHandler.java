@@ -121,24 +121,24 @@ final class WatchQueryHandler {
       throws CommittedState.Outdated {
     Set<Long> known = new HashSet<>(asked.known());
     List<Long> versions = new ArrayList<>();
-    for (WorkListEntry listing : listed.subList(0, Math.min(limit, listed.size()))) {
-      if (known.contains(listing.version())) {
-        versions.add(listing.version());
+    for (WorkListEntry entry : listed.subList(0, Math.min(limit, listed.size()))) {
+      if (known.contains(entry.version())) {
+        versions.add(entry.version());
       } else if (bytes >= BYTES_MAX) {
         return new WatchResult(versions, null, true, parties, null);
       } else {
-        body(asked.thing(), listing, known).ifPresent(versions::add);
+        body(asked.thing(), entry, known).ifPresent(versions::add);
       }
     }
     return new WatchResult(versions, OpenOrderLists.nextCursor(listed, limit), false, parties, null);
   }
 
   /** Sees to it that the front end has the order. Returns its version, unless it is left out. */
-  private Optional<Long> body(WatchTarget list, WorkListEntry listing, Set<Long> known)
+  private Optional<Long> body(WatchTarget list, WorkListEntry entry, Set<Long> known)
       throws CommittedState.Outdated {
-    WatchResult.OrderBody body = bodies.get(listing.version());
+    WatchResult.OrderBody body = bodies.get(entry.version());
     if (body == null) {
-      Optional<Found> found = orders.findAny(listing.orderId());
+      Optional<Found> found = orders.findAny(entry.orderId());
       if (found.isEmpty()) {
         return Optional.empty();
       }
@@ -150,7 +150,7 @@ final class WatchQueryHandler {
     }
     if (list instanceof WatchTarget.AreaOffers in) {
       WatchResult.Offer offer =
-          new WatchResult.Offer(areas.pickUp(in, listing), listing.atMillis());
+          new WatchResult.Offer(areas.pickUp(in, entry), entry.atMillis());
       bodies.put(
           body.version(),
           new WatchResult.OrderBody(body.version(), body.order(), offer, body.customer()));

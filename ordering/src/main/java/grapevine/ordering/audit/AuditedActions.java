@@ -167,7 +167,7 @@ public final class AuditedActions {
     return AuditedAction.of(kind, accountId, null, null);
   }
 
-  private static Optional<AuditedAction> when(boolean isDone, AuditedAction deed) {
-    return isDone ? Optional.of(deed) : Optional.empty();
+  private static Optional<AuditedAction> when(boolean isDone, AuditedAction auditedAction) {
+    return isDone ? Optional.of(auditedAction) : Optional.empty();
   }
 }

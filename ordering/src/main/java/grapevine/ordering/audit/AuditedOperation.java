@@ -41,10 +41,10 @@ public record AuditedOperation(String entryId, String by, long atMillis, Operati
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Optional<AuditedAction> deed = AuditedActions.of(operation, state);
+    Optional<AuditedAction> auditedAction = AuditedActions.of(operation, state);
     ForcedResult result = forced().map(it -> it.decide(state)).orElse(ForcedResult.DONE);
     if (result instanceof ForcedResult.Done) {
-      deed.ifPresent(done -> new AuditEntry(by, atMillis, done).keep(entryId, state));
+      auditedAction.ifPresent(done -> new AuditEntry(by, atMillis, done).keep(entryId, state));
     }
     return result;
   }

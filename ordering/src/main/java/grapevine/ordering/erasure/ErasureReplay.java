@@ -66,15 +66,15 @@ public final class ErasureReplay {
       throws CommittedState.Outdated {
     long turn = ErasureProgress.in(state::fact).turn();
     if (erasure.stage() == Erasure.Stage.ERASING) {
-      ErasureBatch remains;
+      ErasureBatch batch;
       do {
-        remains = finder.next(erasure.scope(), state, END_OF_TIME);
-        Optional<EraseRows> step = remains.toStep(erasure.id(), turn);
+        batch = finder.next(erasure.scope(), state, END_OF_TIME);
+        Optional<EraseRows> step = batch.toStep(erasure.id(), turn);
         if (step.isPresent()) {
           orders += step.get().orders();
           return step.get();
         }
-      } while (!remains.isNone());
+      } while (!batch.isNone());
     }
     boolean isLast = erasure.stage() == Erasure.Stage.PURGING;
     erasures += isLast ? 1 : 0;

@@ -103,8 +103,8 @@ public final class ErasureRowFinder {
       return new PersonalRowFinder(scope, state).remains(nowMillis);
     }
     noteNewRows(state.sequence());
-    ErasureBatch remains = new ErasureBatch(state, nowMillis);
-    Search search = new Search(scope.beforeMillis(), state, remains);
+    ErasureBatch batch = new ErasureBatch(state, nowMillis);
+    Search search = new Search(scope.beforeMillis(), state, batch);
     int read = 0;
     for (Iterator<Map.Entry<Long, Long>> blocks = oldestMillis.entrySet().iterator();
         blocks.hasNext(); ) {
@@ -112,8 +112,8 @@ public final class ErasureRowFinder {
       if (block.getValue() >= scope.beforeMillis()) {
         continue;
       }
-      if (remains.isFull() || read++ == BLOCKS_MAX) {
-        remains.leaveSome();
+      if (batch.isFull() || read++ == BLOCKS_MAX) {
+        batch.leaveSome();
         break;
       }
       // Rows that this step takes still count, because the step can be lost.
@@ -123,7 +123,7 @@ public final class ErasureRowFinder {
         blocks.remove();
       }
     }
-    return remains;
+    return batch;
   }
 
   private void noteNewRows(long sequence) {
@@ -139,25 +139,25 @@ public final class ErasureRowFinder {
   private final class Search {
     private final long beforeMillis;
     private final CommittedState state;
-    private final ErasureBatch remains;
+    private final ErasureBatch batch;
 
-    Search(long beforeMillis, CommittedState state, ErasureBatch remains) {
+    Search(long beforeMillis, CommittedState state, ErasureBatch batch) {
       this.beforeMillis = beforeMillis;
       this.state = state;
-      this.remains = remains;
+      this.batch = batch;
     }
 
     long read(long block) throws CommittedState.Outdated {
       long oldest = NEVER;
       for (OperationRow row : state.between(block * BLOCK, (block + 1) * BLOCK, KINDS)) {
-        if (remains.isFull()) {
-          remains.leaveSome();
+        if (batch.isFull()) {
+          batch.leaveSome();
           return UNREAD;
         }
         if (row.indexEntry().kind() == OperationKind.FACT) {
           oldest = Math.min(oldest, refusal(row));
         } else if (Redaction.changes(row)) {
-          oldest = Math.min(oldest, remains.has(row) ? UNREAD : visit(row));
+          oldest = Math.min(oldest, batch.has(row) ? UNREAD : visit(row));
         }
       }
       return oldest;
@@ -196,7 +196,7 @@ public final class ErasureRowFinder {
               : Json.readOwn(Fact.valueIn(fact, key), ForcedFacts.DecisionFact.class)
                   .placedAtMillis();
       if (atMillis != null && atMillis < beforeMillis) {
-        remains.add(fact);
+        batch.add(fact);
       }
       return atMillis == null ? NEVER : atMillis;
     }
@@ -204,7 +204,7 @@ public final class ErasureRowFinder {
     private long order(OperationRow order) throws CommittedState.Outdated {
       long atMillis = order.indexEntry().atMillis();
       if (atMillis < beforeMillis) {
-        remains.addOrder(order);
+        batch.addOrder(order);
       } else {
         dueMillis.put(IndexKeys.ofOrder(order.callId()), atMillis);
       }
@@ -223,7 +223,7 @@ public final class ErasureRowFinder {
         return order(order.get());
       }
       if (ownMillis < beforeMillis) {
-        remains.add(row);
+        batch.add(row);
       }
       return ownMillis;
     }
@@ -261,9 +261,9 @@ public final class ErasureRowFinder {
                 .filter(
                     row ->
                         row.indexEntry().kind() == OperationKind.FACT && !PersonalRowFinder.isName(row));
-        PersonalRowFinder.each(List.of(mails, PersonalRowFinder.factsOf(person, state)), remains::add);
+        PersonalRowFinder.each(List.of(mails, PersonalRowFinder.factsOf(person, state)), batch::add);
         rows.sort(Comparator.comparingLong(OperationRow::lamport));
-        rows.forEach(remains::add);
+        rows.forEach(batch::add);
       }
       return lastMillis;
     }

@@ -52,9 +52,9 @@ public record RequestRetentionErasure(String member, long atMillis, int majority
     String id =
         "e-" + Hash128.of("grapevine/retention/1", Json.bytes(last), Json.bytes(this)).base32();
     state.keep(RetentionState.KEY, new RetentionState(id, agreedMillis, months, new TreeMap<>()));
-    AuditedAction deed =
+    AuditedAction auditedAction =
         AuditedAction.of(AuditedAction.Kind.RETENTION, null, null, null).with("erasureId", id).with("months", months);
-    new AuditEntry(null, agreedMillis, deed).keep(id, state);
+    new AuditEntry(null, agreedMillis, auditedAction).keep(id, state);
     return new RequestErasure(id, RetentionState.dueAt(agreedMillis, months), agreedMillis).decide(state);
   }
 }

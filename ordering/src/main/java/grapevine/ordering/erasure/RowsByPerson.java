@@ -34,7 +34,7 @@ public final class RowsByPerson {
 
   private static final String ACCOUNT_NAME = AccountFacts.nameKey(NameKind.ACCOUNT, "");
 
-  private static final String TELLING = Action.key(Notification.PREFIX);
+  private static final String NOTIFICATION = Action.key(Notification.PREFIX);
   private static final String ACCOUNT_MAIL = Action.key(AccountMail.PREFIX);
 
   private RowsByPerson() {}
@@ -58,14 +58,14 @@ public final class RowsByPerson {
     if (key.startsWith(ACCOUNT_NAME)) {
       return Stream.of(Json.readOwn(Fact.valueIn(fact, key), AccountFacts.NameFact.class).owner());
     }
-    if (!key.startsWith(TELLING) && !key.startsWith(ACCOUNT_MAIL)) {
+    if (!key.startsWith(NOTIFICATION) && !key.startsWith(ACCOUNT_MAIL)) {
       return Stream.empty();
     }
     Task task = Json.readOwn(Fact.valueIn(fact, key), Action.class).task();
     // The details of both kinds end with the person.
     String detail = Objects.toString(task.detail(), "");
     String person = detail.substring(detail.lastIndexOf(' ') + 1);
-    return key.startsWith(TELLING) ? Stream.of(person, task.subject()) : Stream.of(person);
+    return key.startsWith(NOTIFICATION) ? Stream.of(person, task.subject()) : Stream.of(person);
   }
 
   private static Optional<String> authorOf(OperationRow row) {

@@ -120,26 +120,26 @@ public final class OrderingState implements Value, ExecutedOperations {
       return before.get();
     }
     FactChanges facts = new FactChanges(this::fact);
-    ForcedRules.Outcome ruling =
+    ForcedRules.Outcome outcome =
         ForcedRules.decide(record.callId(), record.update().operation(), facts);
     DecisionFact decision =
         new DecisionFact(
             record.update().requestHash(),
-            ruling.result(),
-            ruling.audience(),
-            ruling.placedAtMillis());
+            outcome.result(),
+            outcome.audience(),
+            outcome.placedAtMillis());
     if (LastBatch.isFor(record.callId(), this::level)) {
-      LastBatch.keep(record.callId(), ruling.result(), facts);
+      LastBatch.keep(record.callId(), outcome.result(), facts);
     } else {
       facts.keep(ForcedFacts.decisionKey(record.callId()), decision);
     }
     // The order comes before its reservation, which WorkListUpdater would otherwise take for an orphan.
-    if (ruling.getsRow()) {
-      putDecided(ruling.rowOf(record));
+    if (outcome.getsRow()) {
+      putDecided(outcome.rowOf(record));
     }
     facts.all().forEach((key, value) -> putFact(key, value, record));
-    if (!ruling.erases().isEmpty()) {
-      erase(ruling.erases(), record);
+    if (!outcome.erases().isEmpty()) {
+      erase(outcome.erases(), record);
     }
     executedSinceCommit.add(record);
     return decision(decision);

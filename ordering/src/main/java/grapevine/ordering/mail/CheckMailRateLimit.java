@@ -29,10 +29,10 @@ public record CheckMailRateLimit(String taskId, String orderId, String occasion,
     SortedMap<String, String> tasks =
         new TreeMap<>(
             state.find(key, MailFacts.AllowedMails.class).orElse(MailFacts.AllowedMails.NONE).tasks());
-    Optional<UnsentReason> hindrance = tasks.isEmpty() ? to.admit(atMillis, state) : Optional.empty();
-    if (hindrance.isPresent()) {
+    Optional<UnsentReason> unsentReason = tasks.isEmpty() ? to.admit(atMillis, state) : Optional.empty();
+    if (unsentReason.isPresent()) {
       state.keep(
-          key, new MailFacts.AllowedMails(tasks, taskId, hindrance.get(), ErasedValues.audienceOf(orderId)));
+          key, new MailFacts.AllowedMails(tasks, taskId, unsentReason.get(), ErasedValues.audienceOf(orderId)));
     } else {
       tasks.putIfAbsent(occasion, taskId);
       state.keep(key, new MailFacts.AllowedMails(tasks, null, null, ErasedValues.audienceOf(orderId)));

@@ -21,11 +21,11 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
    * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
    *     dishes and its reason. Without them, no part of it is text that somebody can choose
    */
-  Mail ofOrder(NotificationType occasion, OrderStatusText news, boolean quotes) {
+  Mail ofOrder(NotificationType notificationType, OrderStatusText news, boolean quotes) {
     String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
     String order = "Your order " + news.receipt().number();
     List<String> parts = new ArrayList<>();
-    parts.add(order + " at " + name + " " + happened(occasion) + "." + sequel(occasion, news));
+    parts.add(order + " at " + name + " " + happened(notificationType) + "." + sequel(notificationType, news));
     if (news.reason() != null) {
       parts.add(
           quotes
@@ -38,7 +38,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
     if (quotes && news.phone() != null) {
       parts.add("Call the restaurant: " + TextCleaner.plain(news.phone()));
     }
-    if (occasion == NotificationType.PLACED) {
+    if (notificationType == NotificationType.PLACED) {
       parts.add(receipt(news.receipt(), quotes));
     }
     if (!to.isConfirmed(keys)) {
@@ -48,7 +48,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
                   : "Confirm your address, and our mails will also name the restaurant and the dishes:\n")
               + confirmLink());
     }
-    return stoppable(name, order + " " + happened(occasion), parts);
+    return stoppable(name, order + " " + happened(notificationType), parts);
   }
 
   Mail of(AccountMail kind, String site) {
@@ -86,8 +86,8 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
     };
   }
 
-  private static String happened(NotificationType occasion) {
-    return switch (occasion) {
+  private static String happened(NotificationType notificationType) {
+    return switch (notificationType) {
       case PLACED -> "is placed";
       case REJECTED -> "was refused";
       case EXPIRED -> "was not answered in time";
@@ -95,12 +95,12 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
       case DELIVERY_FAILED -> "could not be delivered";
       case RESUMED -> "goes ahead after all";
       case DELAYED -> "is delayed";
-      default -> throw new IllegalArgumentException(occasion + " is not mailed");
+      default -> throw new IllegalArgumentException(notificationType + " is not mailed");
     };
   }
 
-  private static String sequel(NotificationType occasion, OrderStatusText news) {
-    return switch (occasion) {
+  private static String sequel(NotificationType notificationType, OrderStatusText news) {
+    return switch (notificationType) {
       case PLACED ->
           news.receipt().status().equals(OrderStatus.PLACED.publicName())
               ? " Thank you. The restaurant has yet to accept it. We write again if it does not."

@@ -114,11 +114,11 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
   private Draft ofOrder(Action action, MailReader reader, long nowMillis)
       throws CommittedState.Outdated {
     FactReader facts = reader.facts();
-    Notification telling = Notification.in(action.task());
-    if (new NotificationReader(new ContactReader(facts)).mail(telling).isEmpty()) {
+    Notification notification = Notification.in(action.task());
+    if (new NotificationReader(new ContactReader(facts)).mail(notification).isEmpty()) {
       return Draft.dropped(STALE);
     }
-    Recipient recipient = Recipient.read(telling.person(), facts);
+    Recipient recipient = Recipient.read(notification.person(), facts);
     HashedRecipient to = recipient.addressee(keys);
     if (isStopped(to, facts)) {
       return stopped(to, nowMillis);
@@ -127,28 +127,28 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
     Optional<Attempt> unadmitted =
         isConfirmed
             ? Optional.empty()
-            : unadmitted(action.task().id(), telling, to, facts, nowMillis);
+            : unadmitted(action.task().id(), notification, to, facts, nowMillis);
     if (unadmitted.isPresent()) {
       return Draft.unsent(unadmitted.get());
     }
-    OrderStatusText news = reader.news(telling.orderId()).orElseThrow();
+    OrderStatusText news = reader.news(notification.orderId()).orElseThrow();
     boolean quotes = isConfirmed || reader.isOperators(news.restaurantId());
     MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys);
-    return new Draft(null, writer.ofOrder(telling.occasion(), news, quotes), to);
+    return new Draft(null, writer.ofOrder(notification.occasion(), news, quotes), to);
   }
 
   /** Empty if the limits have let this task through. */
   private static Optional<Attempt> unadmitted(
-      String taskId, Notification telling, HashedRecipient to, FactReader facts, long nowMillis)
+      String taskId, Notification notification, HashedRecipient to, FactReader facts, long nowMillis)
       throws CommittedState.Outdated {
     MailFacts.AllowedMails admitted =
         facts
             .find(
-                MailFacts.admittedKey(telling.orderId(), to.hashes().mailbox()),
+                MailFacts.admittedKey(notification.orderId(), to.hashes().mailbox()),
                 MailFacts.AllowedMails.class)
             .orElse(MailFacts.AllowedMails.NONE);
-    String occasion = telling.occasion().name();
-    String first = admitted.tasks().get(occasion);
+    String notificationType = notification.occasion().name();
+    String first = admitted.tasks().get(notificationType);
     if (taskId.equals(first)) {
       return Optional.empty();
     }
@@ -161,7 +161,7 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
         taskId.equals(admitted.refusedTask())
             ? Attempt.givenUp("Not sent: " + admitted.hindrance().note())
             : Attempt.later(nowMillis)
-                .finding(new CheckMailRateLimit(taskId, telling.orderId(), occasion, to, nowMillis)));
+                .finding(new CheckMailRateLimit(taskId, notification.orderId(), notificationType, to, nowMillis)));
   }
 
   private static boolean isStopped(HashedRecipient to, FactReader facts) throws CommittedState.Outdated {

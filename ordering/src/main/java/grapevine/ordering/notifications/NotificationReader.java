@@ -35,24 +35,24 @@ public record NotificationReader(ContactReader contacts) {
   public record Push(SetSubscription to, Order order) {}
 
   /** Empty if nothing is to be sent any more. */
-  public Optional<Mail> mail(Notification telling) throws CommittedState.Outdated {
-    Optional<SetEmail> email = contacts.email(telling.person());
+  public Optional<Mail> mail(Notification notification) throws CommittedState.Outdated {
+    Optional<SetEmail> email = contacts.email(notification.person());
     if (email.isEmpty()
-        || contacts.facts().account(telling.person()).filter(Account::deleted).isPresent()) {
+        || contacts.facts().account(notification.person()).filter(Account::deleted).isPresent()) {
       return Optional.empty();
     }
-    return order(telling)
-        .filter(found -> isStillTrue(telling, found))
+    return order(notification)
+        .filter(found -> isStillTrue(notification, found))
         .map(found -> new Mail(email.get(), found.order()));
   }
 
   /** Empty if nothing is to be sent any more. */
-  public Optional<Push> push(Notification telling) throws CommittedState.Outdated {
+  public Optional<Push> push(Notification notification) throws CommittedState.Outdated {
     Optional<SetSubscription> to =
-        contacts.subscriptions(telling.person()).stream()
-            .filter(each -> each.id().equals(telling.subscriptionId()))
+        contacts.subscriptions(notification.person()).stream()
+            .filter(each -> each.id().equals(notification.subscriptionId()))
             .findFirst();
-    Optional<OrderReader.Found> found = order(telling).filter(it -> isStillTrue(telling, it));
+    Optional<OrderReader.Found> found = order(notification).filter(it -> isStillTrue(notification, it));
     if (to.isEmpty() || found.isEmpty()) {
       return Optional.empty();
     }
@@ -74,15 +74,15 @@ public record NotificationReader(ContactReader contacts) {
   }
 
   /** Whether this state has the contact, the order, and the events that the message is about. */
-  boolean knows(Notification telling) throws CommittedState.Outdated {
-    Optional<OrderReader.Found> found = order(telling);
-    if (found.isEmpty() || !contacts.hasEverHad(telling.person(), telling.subscriptionId())) {
+  boolean knows(Notification notification) throws CommittedState.Outdated {
+    Optional<OrderReader.Found> found = order(notification);
+    if (found.isEmpty() || !contacts.hasEverHad(notification.person(), notification.subscriptionId())) {
       return false;
     }
-    OrderStatus told = QueueNotifications.NotifiedStatus.in(contacts.facts(), telling.orderId());
+    OrderStatus told = QueueNotifications.NotifiedStatus.in(contacts.facts(), notification.orderId());
     boolean isStatus =
-        telling.occasion() != NotificationType.DELAYED && telling.occasion() != NotificationType.SHORTENED;
-    String at = Rfc3339.ofMillis(telling.atMillis());
+        notification.occasion() != NotificationType.DELAYED && notification.occasion() != NotificationType.SHORTENED;
+    String at = Rfc3339.ofMillis(notification.atMillis());
     return found.get().exactStatus().compareTo(told) >= 0
         && (isStatus
             || found.get().order().events().stream().anyMatch(event -> event.at().equals(at)));
@@ -94,18 +94,18 @@ public record NotificationReader(ContactReader contacts) {
         || (viewer.deliversForAll() && order.drivers() != DriverPolicy.OWN);
   }
 
-  private Optional<OrderReader.Found> order(Notification telling) throws CommittedState.Outdated {
-    return OrderQueryHandler.once(contacts.facts()).find(telling.orderId());
+  private Optional<OrderReader.Found> order(Notification notification) throws CommittedState.Outdated {
+    return OrderQueryHandler.once(contacts.facts()).find(notification.orderId());
   }
 
-  private static boolean isStillTrue(Notification telling, OrderReader.Found found) {
+  private static boolean isStillTrue(Notification notification, OrderReader.Found found) {
     OrderStatus status = found.exactStatus();
-    return switch (telling.occasion()) {
+    return switch (notification.occasion()) {
       // The e-mail is also the receipt, so later steps do not outdate it.
       case PLACED ->
-          telling.subscriptionId() == null ? !status.isLost() : status == OrderStatus.PLACED;
+          notification.subscriptionId() == null ? !status.isLost() : status == OrderStatus.PLACED;
       case ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY, COMPLETED ->
-          status.name().equals(telling.occasion().name());
+          status.name().equals(notification.occasion().name());
       // Only the first refusal is told, so it stands for whichever has won since.
       case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED -> status.isLost();
       case RESUMED, SHORTENED -> !status.isLost();

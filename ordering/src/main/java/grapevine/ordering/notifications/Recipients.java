@@ -133,11 +133,11 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
     return List.copyOf(byDevice.values());
   }
 
-  private List<Notification> pushes(List<SetSubscription> devices, NotificationType occasion, long atMillis) {
+  private List<Notification> pushes(List<SetSubscription> devices, NotificationType notificationType, long atMillis) {
     return devices.stream()
         .map(
             device ->
-                new Notification(device.person(), device.id(), order.orderId(), occasion, atMillis))
+                new Notification(device.person(), device.id(), order.orderId(), notificationType, atMillis))
         .toList();
   }
 }

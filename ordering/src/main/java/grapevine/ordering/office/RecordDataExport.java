@@ -27,8 +27,8 @@ public record RecordDataExport(String entryId, String by, long atMillis, String 
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    AuditedAction deed = AuditedAction.of(AuditedAction.Kind.EXPORT, accountId, null, orderId);
-    new AuditEntry(by, atMillis, deed).keep(entryId, state);
+    AuditedAction auditedAction = AuditedAction.of(AuditedAction.Kind.EXPORT, accountId, null, orderId);
+    new AuditEntry(by, atMillis, auditedAction).keep(entryId, state);
     return ForcedResult.DONE;
   }
 }

@@ -53,14 +53,14 @@ final class StuckOrders extends OrderScan<WorkListEntry> {
   }
 
   @Override
-  ListCursor placeOf(WorkListEntry listing) {
-    return listing.place();
+  ListCursor placeOf(WorkListEntry entry) {
+    return entry.place();
   }
 
   @Override
-  Optional<Order> sought(WorkListEntry listing) throws CommittedState.Outdated {
+  Optional<Order> sought(WorkListEntry entry) throws CommittedState.Outdated {
     return orders
-        .find(listing.orderId())
+        .find(entry.orderId())
         .filter(found -> reason.appliesTo(found, atMillis))
         .map(OrderReader.Found::order);
   }

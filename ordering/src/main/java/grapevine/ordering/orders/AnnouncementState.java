@@ -90,12 +90,12 @@ public record AnnouncementState(
     return events;
   }
 
-  private static void addMoney(Payment book, OrderStatus status, List<WebhookEvent> events) {
-    boolean isReleased = book.releases() || book.stage() == ProviderStatus.Stage.RELEASED;
-    if (book.heldAtMillis() != null && isReleased && !status.isLost()) {
+  private static void addMoney(Payment paymentRecord, OrderStatus status, List<WebhookEvent> events) {
+    boolean isReleased = paymentRecord.releases() || paymentRecord.stage() == ProviderStatus.Stage.RELEASED;
+    if (paymentRecord.heldAtMillis() != null && isReleased && !status.isLost()) {
       events.add(WebhookEvent.of(EventType.PAYMENT_RELEASED, "", 0));
     }
-    for (Refund refund : book.refunds()) {
+    for (Refund refund : paymentRecord.refunds()) {
       if (isMadeWithoutRow(refund)) {
         events.add(WebhookEvent.of(EventType.REFUND, refund.id(), refund.atMillis()));
       }

@@ -61,22 +61,22 @@ public record OrderPayment(
   /** Null if nothing is known but that the order is paid at the door. */
   static OrderPayment of(PlaceOrder placed, PaymentState paying, OrderStatus status) {
     PaymentMethod chosen = placed.billing() == null ? null : placed.billing().method();
-    Payment book = paying.book();
-    if (chosen == null && book == null) {
+    Payment paymentRecord = paying.book();
+    if (chosen == null && paymentRecord == null) {
       return null;
     }
-    ProviderStatus said = book == null ? null : book.statement();
+    ProviderStatus said = paymentRecord == null ? null : paymentRecord.statement();
     boolean isWaiting = status == OrderStatus.AWAITING_PAYMENT;
-    boolean isCovered = book != null && paying.atDoor() == null && !paying.isHidden();
+    boolean isCovered = paymentRecord != null && paying.atDoor() == null && !paying.isHidden();
     return new OrderPayment(
         paying.atDoor() == null ? chosen : paying.atDoor().method(),
-        paying.isOnline() ? online(book) : null,
-        isCovered ? book.coveredPence() : 0,
+        paying.isOnline() ? online(paymentRecord) : null,
+        isCovered ? paymentRecord.coveredPence() : 0,
         said != null && said.stage() == ProviderStatus.Stage.TAKEN ? said.takenPence() : 0,
         isWaiting && said != null ? said.url() : null,
         isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
         paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
-        book == null ? List.of() : book.refunds().stream().map(OrderPayment::shown).toList(),
+        paymentRecord == null ? List.of() : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
         said == null ? null : said.dispute(),
         null,
         null);
@@ -118,12 +118,12 @@ public record OrderPayment(
         collected);
   }
 
-  private static Online online(Payment book) {
-    return switch (book == null ? ProviderStatus.Stage.OPEN : book.stage()) {
+  private static Online online(Payment paymentRecord) {
+    return switch (paymentRecord == null ? ProviderStatus.Stage.OPEN : paymentRecord.stage()) {
       case OPEN -> Online.UNPAID;
-      case HELD -> book.releases() ? Online.RELEASING : Online.HELD;
+      case HELD -> paymentRecord.releases() ? Online.RELEASING : Online.HELD;
       case TAKEN -> Online.TAKEN;
-      case RELEASED -> book.heldAtMillis() == null ? Online.UNPAID : Online.RELEASED;
+      case RELEASED -> paymentRecord.heldAtMillis() == null ? Online.UNPAID : Online.RELEASED;
     };
   }
 

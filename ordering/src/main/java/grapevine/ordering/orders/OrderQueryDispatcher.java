@@ -48,9 +48,9 @@ public record OrderQueryDispatcher(
       return facts
           .find(Payment.key(get.orderId()), Payment.class)
           .map(
-              book ->
+              paymentRecord ->
                   new OrderQuery.FoundPaymentStage(
-                      book.stage(), book.stage() == ProviderStatus.Stage.HELD && book.takePence() > 0))
+                      paymentRecord.stage(), paymentRecord.stage() == ProviderStatus.Stage.HELD && paymentRecord.takePence() > 0))
           .orElse(new OrderQuery.FoundPaymentStage(ProviderStatus.Stage.OPEN, false));
     }
     if (query instanceof OrderQuery.ListSlots list) {

@@ -147,8 +147,8 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
   public Answer page(List<WorkListEntry> listed, int limit, Function<Order, Optional<Order>> shown)
       throws CommittedState.Outdated {
     List<Order> page = new ArrayList<>();
-    for (WorkListEntry listing : listed.subList(0, Math.min(limit, listed.size()))) {
-      find(listing.orderId()).map(Found::order).flatMap(shown).ifPresent(page::add);
+    for (WorkListEntry entry : listed.subList(0, Math.min(limit, listed.size()))) {
+      find(entry.orderId()).map(Found::order).flatMap(shown).ifPresent(page::add);
     }
     return new OrderQuery.FoundOrders(new OrderPage(page, OpenOrderLists.nextCursor(listed, limit)));
   }

@@ -33,12 +33,12 @@ public final class PendingPaymentUpdates implements OutboxTrigger {
       return Optional.empty();
     }
     PlaceOrder placed = found.placed();
-    Payment book = found.paying().book();
+    Payment paymentRecord = found.paying().book();
     SyncPaymentWithOrder follow =
         new SyncPaymentWithOrder(
             placed.restaurantId(),
             placed.checkout(),
-            book == null ? null : book.decidedFor(),
+            paymentRecord == null ? null : paymentRecord.decidedFor(),
             found.paying().orderState(found.exactStatus()),
             found.paying().duePence(found.exactStatus(), found.order().totalPence()),
             nowMillis);

@@ -37,7 +37,7 @@ public final class ReservationAdjustments implements AutoCloseable {
     List<WorkListEntry> listed = states.newest(state -> state.listed(range, ORDERS_AT_ONCE));
     position = listed.size() < ORDERS_AT_ONCE ? FIRST : listed.get(listed.size() - 1).place();
     return listed.stream()
-        .map(listing -> states.newest(state -> find(listing.orderId(), state)))
+        .map(entry -> states.newest(state -> find(entry.orderId(), state)))
         .filter(OrderQuery.FoundAdjustment::isReady)
         .map(OrderQuery.FoundAdjustment::adjustment)
         .toList();

@@ -26,7 +26,7 @@ public final class OutboxReader {
 
   private final Outbox outbox;
   private final String lastBatchKey;
-  private final Map<Long, OutboxTrigger> causes = new LinkedHashMap<>();
+  private final Map<Long, OutboxTrigger> triggers = new LinkedHashMap<>();
   private final List<ListScan> scans = new ArrayList<>();
   private final ListScan wanted = new ListScan(IndexKeys.ofWantedActions());
   private final ListScan taken = new ListScan(IndexKeys.ofTakenActions());
@@ -38,16 +38,16 @@ public final class OutboxReader {
   public OutboxReader(Outbox outbox, List<OutboxTrigger> all) {
     this.outbox = outbox;
     this.lastBatchKey = LastBatch.key(outbox.me());
-    for (OutboxTrigger cause : all) {
-      causes.put(cause.list(), cause);
-      scans.add(new ListScan(cause.list()));
+    for (OutboxTrigger trigger : all) {
+      triggers.put(trigger.list(), trigger);
+      scans.add(new ListScan(trigger.list()));
     }
   }
 
   /** The keys of the lists in which a change can give the outbox work. */
   public List<Long> lists() {
     return Stream.concat(
-            causes.keySet().stream(),
+            triggers.keySet().stream(),
             Stream.of(IndexKeys.ofWantedActions(), IndexKeys.ofTakenActions()))
         .toList();
   }
@@ -135,26 +135,26 @@ public final class OutboxReader {
       }
     }
     Map<WorkListEntry, OutboxTrigger.Step> steps = new LinkedHashMap<>();
-    DryRun rehearsal = new DryRun(state);
+    DryRun dryRun = new DryRun(state);
     for (WorkListEntry entry : read.causes()) {
       try {
-        causes
+        triggers
             .get(entry.list())
             .find(entry, outbox.unsaved(entry), state, nowMillis)
-            .ifPresent(step -> steps.put(entry, rehearsed(step, rehearsal)));
+            .ifPresent(step -> steps.put(entry, rehearsed(step, dryRun)));
       } catch (RuntimeException e) {
         LOG.error("what follows from row {} is not proposed here", entry.place().callId(), e);
       }
     }
-    actions.addAll(rehearsal.wantedBy(nowMillis));
+    actions.addAll(dryRun.wantedBy(nowMillis));
     return new OutboxInput.Found(steps, actions);
   }
 
-  private static OutboxTrigger.Step rehearsed(OutboxTrigger.Step step, DryRun rehearsal) {
+  private static OutboxTrigger.Step rehearsed(OutboxTrigger.Step step, DryRun dryRun) {
     // A cursor names its actions itself, and is never too large.
     if (!(step.operation() instanceof SendCursor)) {
       Batch.requireStep(step.operation());
-      step.operation().decide(rehearsal);
+      step.operation().decide(dryRun);
     }
     return step;
   }

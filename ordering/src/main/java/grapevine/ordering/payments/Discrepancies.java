@@ -11,32 +11,32 @@ final class Discrepancies {
   private Discrepancies() {}
 
   /**
-   * @param book null if the order has none
+   * @param paymentRecord null if the order has none
    */
-  static Optional<PaymentIssue> between(ProviderListPage.Line line, Payment book) {
-    if (!isOf(line, book)) {
-      return ofOtherPayment(line, book == null ? null : book.statement());
+  static Optional<PaymentIssue> between(ProviderListPage.Line line, Payment paymentRecord) {
+    if (!isOf(line, paymentRecord)) {
+      return ofOtherPayment(line, paymentRecord == null ? null : paymentRecord.statement());
     }
     if (line.refund() != null) {
-      return ofRefund(line.refund(), book.refund(line.refund().id()).orElse(null));
+      return ofRefund(line.refund(), paymentRecord.refund(line.refund().id()).orElse(null));
     }
     if (line.dispute() != null) {
-      return line.dispute().equals(book.statement().dispute())
+      return line.dispute().equals(paymentRecord.statement().dispute())
           ? Optional.empty()
           : Optional.of(new PaymentIssue(Kind.DISPUTE_DIFFERED, line.dispute(), line.pence(), null));
     }
     boolean differs =
-        line.stage() == book.stage()
-            ? line.stage() == ProviderStatus.Stage.TAKEN && line.pence() != book.takePence()
-            : progress(line.stage()) >= progress(book.stage());
+        line.stage() == paymentRecord.stage()
+            ? line.stage() == ProviderStatus.Stage.TAKEN && line.pence() != paymentRecord.takePence()
+            : progress(line.stage()) >= progress(paymentRecord.stage());
     return differs ? Optional.of(of(Kind.PAYMENT_DIFFERED, line)) : Optional.empty();
   }
 
   /** Whether the line is about the payment that the book has. */
-  static boolean isOf(ProviderListPage.Line line, Payment book) {
-    return book != null
-        && book.statement() != null
-        && line.paymentId().equals(book.statement().paymentId());
+  static boolean isOf(ProviderListPage.Line line, Payment paymentRecord) {
+    return paymentRecord != null
+        && paymentRecord.statement() != null
+        && line.paymentId().equals(paymentRecord.statement().paymentId());
   }
 
   private static Optional<PaymentIssue> ofOtherPayment(ProviderListPage.Line line, ProviderStatus known) {

@@ -23,7 +23,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   private final Map<String, Entry> ledger = new LinkedHashMap<>();
   private final Map<String, StoredResponse> keys = new LinkedHashMap<>();
   private Consumer<String> changes = orderId -> {};
-  private Fault mishap = Fault.NONE;
+  private Fault fault = Fault.NONE;
 
   /** One page, and what has become of its money. */
   public record Entry(Checkout checkout, ProviderStatus statement, long openedAtMillis) {
@@ -196,7 +196,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
   /** Applies to the next write that is not answered from its key. */
   public synchronized void nextWrite(Fault next) {
-    mishap = next;
+    fault = next;
   }
 
   /** As after a day. */
@@ -226,8 +226,8 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   private ProviderStatus once(String key, List<Object> parameters, Write write) throws Failure {
     StoredResponse stored = keys.get(key);
     if (stored == null) {
-      Fault now = mishap;
-      mishap = Fault.NONE;
+      Fault now = fault;
+      fault = Fault.NONE;
       ProviderStatus answer = now == Fault.ERROR_BEFORE ? null : write.make(now);
       stored = new StoredResponse(parameters, now == Fault.ERROR_AFTER ? null : answer);
       keys.put(key, stored);

@@ -70,11 +70,11 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
   }
 
   /** The cases that follow from a book alone. */
-  static List<PaymentIssue> of(Payment book) {
-    String dispute = book.statement() == null ? null : book.statement().dispute();
+  static List<PaymentIssue> of(Payment paymentRecord) {
+    String dispute = paymentRecord.statement() == null ? null : paymentRecord.statement().dispute();
     String disputed = dispute == null || OVER.contains(dispute) ? null : dispute;
     List<PaymentIssue> cases = new ArrayList<>();
-    for (Refund refund : book.refunds()) {
+    for (Refund refund : paymentRecord.refunds()) {
       if (refund.state() == Refund.State.FAILED) {
         cases.add(new PaymentIssue(Kind.OWED, refund.id(), refund.pence(), disputed));
       } else if (refund.state() == Refund.State.STOPPED && !refund.isAutomatic()) {
@@ -82,24 +82,24 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
       }
     }
     if (disputed != null) {
-      cases.add(new PaymentIssue(Kind.DISPUTE, disputed, book.takePence(), null));
+      cases.add(new PaymentIssue(Kind.DISPUTE, disputed, paymentRecord.takePence(), null));
     }
-    ofDecision(book).ifPresent(cases::add);
+    ofDecision(paymentRecord).ifPresent(cases::add);
     return cases;
   }
 
-  private static Optional<PaymentIssue> ofDecision(Payment book) {
-    if (book.decision() == null) {
+  private static Optional<PaymentIssue> ofDecision(Payment paymentRecord) {
+    if (paymentRecord.decision() == null) {
       return Optional.empty();
     }
-    long surplus = book.coveredPence() - book.decision().duePence();
-    long kept = Math.min(surplus, book.refundablePence());
-    if (book.releases() && kept > 0) {
+    long surplus = paymentRecord.coveredPence() - paymentRecord.decision().duePence();
+    long kept = Math.min(surplus, paymentRecord.refundablePence());
+    if (paymentRecord.releases() && kept > 0) {
       return Optional.of(new PaymentIssue(Kind.KEPT, null, kept, null));
     }
-    if (book.decidedFor() == Payment.AT_DOOR && book.heldAtMillis() != null) {
+    if (paymentRecord.decidedFor() == Payment.AT_DOOR && paymentRecord.heldAtMillis() != null) {
       // The kitchen may have seen the hold before it heard of the customer's choice.
-      return Optional.of(new PaymentIssue(Kind.NOT_PAID, null, book.checkout().pence(), null));
+      return Optional.of(new PaymentIssue(Kind.NOT_PAID, null, paymentRecord.checkout().pence(), null));
     }
     return surplus < 0
         ? Optional.of(new PaymentIssue(Kind.NOT_PAID, null, -surplus, null))

@@ -9,18 +9,18 @@ import java.util.function.Predicate;
 /** Keeps the list of money that needs a person. */
 record PaymentIssueRules(ForcedState state) {
   /** Most books never have a case, and cost nothing here. */
-  void follow(Optional<Payment> before, Payment book, long atMillis) {
-    List<PaymentIssue> cases = PaymentIssue.of(book);
+  void follow(Optional<Payment> before, Payment paymentRecord, long atMillis) {
+    List<PaymentIssue> cases = PaymentIssue.of(paymentRecord);
     if (!cases.equals(before.map(PaymentIssue::of).orElse(List.of()))) {
       keep(
-          find(book.orderId(), book.restaurantId())
+          find(paymentRecord.orderId(), paymentRecord.restaurantId())
               .replacing(each -> each.kind().source == PaymentIssue.Source.BOOK, cases, atMillis));
     }
   }
 
   ForcedResult note(RecordPaymentIssue note) {
-    Optional<Payment> book = state.find(Payment.key(note.orderId()), Payment.class);
-    OrderPaymentIssues known = find(note.orderId(), book.map(Payment::restaurantId).orElse(null));
+    Optional<Payment> paymentRecord = state.find(Payment.key(note.orderId()), Payment.class);
+    OrderPaymentIssues known = find(note.orderId(), paymentRecord.map(Payment::restaurantId).orElse(null));
     PaymentIssue noted = note.noted();
     Predicate<PaymentIssue> isSame = each -> each.id().equals(noted.id());
     boolean isKnown = known.cases().stream().anyMatch(isSame);
@@ -31,7 +31,7 @@ record PaymentIssueRules(ForcedState state) {
     if (!isKnown && noted.kind() == PaymentIssue.Kind.FAILING) {
       // An unpaid order soon ends, and its case with it. The comparison goes on showing a wrong
       // key.
-      book.map(Payment::checkout)
+      paymentRecord.map(Payment::checkout)
           .ifPresent(paid -> new StartReconciliation(paid.account(), note.atMillis()).decide(state));
     }
     return ForcedResult.DONE;

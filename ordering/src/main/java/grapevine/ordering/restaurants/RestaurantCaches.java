@@ -30,7 +30,7 @@ public final class RestaurantCaches {
   // Empty values are not kept, because anybody can ask for restaurants that do not exist.
   private final ReadCache<String, Optional<ConfiguredRestaurant>> runs =
       ReadCache.of(MENU_BYTES_MAX, run -> bytes(run.orElseThrow()), Optional::isPresent);
-  private final ReadCache<String, Optional<RestaurantSearchEntry>> cards =
+  private final ReadCache<String, Optional<RestaurantSearchEntry>> searchEntries =
       ReadCache.ofAll(Optional::isPresent, unread::add);
 
   
@@ -72,7 +72,7 @@ public final class RestaurantCaches {
       Catalogue catalogue,
       Reading<Optional<ConfiguredRestaurant>> reading)
       throws CommittedState.Outdated {
-    return cards.get(
+    return searchEntries.get(
         restaurantId,
         committed,
         () -> reading.read().map(run -> RestaurantSearchEntry.of(run.restaurant(), catalogue, lexicon())));
@@ -96,7 +96,7 @@ public final class RestaurantCaches {
   private synchronized Lexicon lexicon() {
     if (lexicon.size() >= wordsMax) {
       Lexicon fresh = new Lexicon();
-      cards.replaceAll(card -> card.map(old -> old.in(fresh)));
+      searchEntries.replaceAll(searchEntry -> searchEntry.map(old -> old.in(fresh)));
       lexicon = fresh;
       wordsMax = Math.max(WORDS_MAX, 2 * fresh.size());
     }

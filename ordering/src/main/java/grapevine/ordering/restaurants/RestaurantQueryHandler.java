@@ -67,13 +67,13 @@ public record RestaurantQueryHandler(
     boolean isDegraded = place.isDegraded() || area.isDegraded();
     // By id, because a restaurant of the area or the catalogue can have a profile, too.
     Map<String, RestaurantSearchEntry> candidates = new HashMap<>();
-    for (RestaurantSearchEntry card :
+    for (RestaurantSearchEntry searchEntry :
         area.loaded().isPresent() ? real(area.loaded().get()) : standIns(find.postcode(), place)) {
-      candidates.put(card.id(), card);
+      candidates.put(searchEntry.id(), searchEntry);
     }
     for (String id : kitchens.profiled(Neighbourhood.of(find.postcode(), place.position()))) {
       if (!candidates.containsKey(id)) {
-        kitchens.card(id).ifPresent(card -> candidates.put(id, card));
+        kitchens.card(id).ifPresent(searchEntry -> candidates.put(id, searchEntry));
       }
     }
     List<String> sources = new ArrayList<>(List.of(place.source()));
@@ -95,7 +95,7 @@ public record RestaurantQueryHandler(
       throws CommittedState.Outdated {
     List<RestaurantSearchEntry> serving = new ArrayList<>();
     for (String id : kitchens.profiled(new Neighbourhood(find.postcode().outcode(), null))) {
-      kitchens.card(id).filter(card -> card.restaurant().isListed()).ifPresent(serving::add);
+      kitchens.card(id).filter(searchEntry -> searchEntry.restaurant().isListed()).ifPresent(serving::add);
     }
     boolean isMapAwaited = places.asksTheMap() && !where.wants().isEmpty();
     if (serving.isEmpty() && (isMapAwaited || where.isDenied() || !find.postcode().hasPlace())) {
@@ -120,19 +120,19 @@ public record RestaurantQueryHandler(
    */
   private List<RestaurantSearchEntry> standIns(Postcode postcode, Place place)
       throws CommittedState.Outdated {
-    List<RestaurantSearchEntry> cards = new ArrayList<>();
+    List<RestaurantSearchEntry> searchEntries = new ArrayList<>();
     if (!places.showsBuiltIn()) {
-      return cards;
+      return searchEntries;
     }
     for (Restaurant near : catalogue.near(place)) {
-      kitchens.card(near.id()).ifPresent(cards::add);
+      kitchens.card(near.id()).ifPresent(searchEntries::add);
     }
-    if (cards.isEmpty() && place.isExact()) {
+    if (searchEntries.isEmpty() && place.isExact()) {
       for (Restaurant placed : catalogue.catalogue().placedAt(postcode, place.position())) {
-        cards.add(kitchens.card(kitchens.read(placed)));
+        searchEntries.add(kitchens.card(kitchens.read(placed)));
       }
     }
-    return cards;
+    return searchEntries;
   }
 
   private Answer menu(RestaurantQuery.GetMenu get) throws CommittedState.Outdated {

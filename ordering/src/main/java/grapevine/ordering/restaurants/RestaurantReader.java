@@ -23,14 +23,14 @@ import java.util.Optional;
  */
 public final class RestaurantReader {
   private final CommittedState committed;
-  private final RestaurantCaches memory;
+  private final RestaurantCaches caches;
   private final Catalogue catalogue;
   private final LastWriteRegisters registers;
   private final OpenDataReader provided;
 
-  public RestaurantReader(CommittedState committed, RestaurantCaches memory, Catalogue catalogue) {
+  public RestaurantReader(CommittedState committed, RestaurantCaches caches, Catalogue catalogue) {
     this.committed = committed;
-    this.memory = memory;
+    this.caches = caches;
     this.catalogue = catalogue;
     this.registers = new LastWriteRegisters(committed);
     this.provided = new OpenDataReader(committed);
@@ -51,16 +51,16 @@ public final class RestaurantReader {
    * The ids of the restaurants with a profile that may deliver to a place, and perhaps of others.
    */
   List<String> profiled(Neighbourhood where) throws CommittedState.Outdated {
-    return memory.nearby(
+    return caches.nearby(
         where,
         committed,
         () -> {
           // Only profiles say where a restaurant delivers, so a new menu must not drop this list.
-          RestaurantReader cards = new RestaurantReader(committed.unrecorded(), memory, catalogue);
+          RestaurantReader searchEntries = new RestaurantReader(committed.unrecorded(), caches, catalogue);
           List<String> nearby = new ArrayList<>();
-          for (String id : memory.profiled().ids(committed)) {
+          for (String id : caches.profiled().ids(committed)) {
             // One without a card can get it from a provider, without a new profile.
-            if (cards.card(id).map(card -> where.mayBeReachedBy(card.restaurant())).orElse(true)) {
+            if (searchEntries.card(id).map(searchEntry -> where.mayBeReachedBy(searchEntry.restaurant())).orElse(true)) {
               nearby.add(id);
             }
           }
@@ -72,19 +72,19 @@ public final class RestaurantReader {
   public Optional<ConfiguredRestaurant> find(String restaurantId) throws CommittedState.Outdated {
     return isPlaced(restaurantId)
         ? readPlaced(restaurantId)
-        : memory.run(restaurantId, committed, () -> read(restaurantId));
+        : caches.run(restaurantId, committed, () -> read(restaurantId));
   }
 
   /** The same without the menu, which makes it quick for thousands of restaurants. */
   public Optional<RestaurantSearchEntry> card(String restaurantId) throws CommittedState.Outdated {
     return isPlaced(restaurantId)
         ? readPlaced(restaurantId).map(this::card)
-        : memory.card(restaurantId, committed, catalogue, () -> read(restaurantId));
+        : caches.card(restaurantId, committed, catalogue, () -> read(restaurantId));
   }
 
   /** Reads a card before anybody asks for it. Returns false if there is none to read. */
   public boolean readAhead() throws CommittedState.Outdated {
-    Optional<String> next = memory.nextUnread(committed);
+    Optional<String> next = caches.nextUnread(committed);
     if (next.isPresent()) {
       card(next.get());
     }

@@ -49,7 +49,7 @@ public final class RecentRows {
   private final ConcurrentHashMap<CallId, Version> byCall;
   private final Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed;
   private final WorkListChanges listings;
-  private final Caches lasting;
+  private final Caches caches;
 
   /** The rows before these, while they are being written to the tables; otherwise null. */
   private final RecentRows older;
@@ -62,23 +62,23 @@ public final class RecentRows {
       ConcurrentHashMap<CallId, Version> byCall,
       Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed,
       WorkListChanges listings,
-      Caches lasting,
+      Caches caches,
       RecentRows older) {
     this.byCall = byCall;
     this.indexed = indexed;
     this.listings = listings;
-    this.lasting = lasting;
+    this.caches = caches;
     this.older = older;
   }
 
   /** Shows these rows too, but keeps new ones apart from them. */
   public RecentRows next() {
-    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), lasting, this);
+    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), caches, this);
   }
 
   /** Only the rows that came after {@link #next}. This object stays as it is, for its readers. */
   public RecentRows withoutOlder() {
-    return new RecentRows(byCall, indexed, listings.withoutOlder(), lasting, null);
+    return new RecentRows(byCall, indexed, listings.withoutOlder(), caches, null);
   }
 
   private static Caches newLasting() {
@@ -189,19 +189,19 @@ public final class RecentRows {
   }
 
   public FactCache facts() {
-    return lasting.facts;
+    return caches.facts;
   }
 
   public LiveOrders orders() {
-    return lasting.orders;
+    return caches.orders;
   }
 
   public CacheDependencies dependencies() {
-    return lasting.dependencies;
+    return caches.dependencies;
   }
 
   ReadCache<String, Object> values() {
-    return lasting.values;
+    return caches.values;
   }
 
   /** What these rows have changed in the lists of open work. */

@@ -3,18 +3,15 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.PermittedSubtypes;
 
-/**
- * What a replica manager answers to a {@link Query}. The wrapper and its type tag stay inside the
- * cluster; clients get the wrapped body, which has API v1's shape.
- */
+/** A replica manager's answer to a {@link Query}. The wrapper and its type tag stay inside the cluster; clients get the wrapped body, in the format of API v1. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "a")
 @PermittedSubtypes(Query.Declarations.class)
 public interface Answer {
 
-  /** {@code code} is one of API v1's, such as RESTAURANT_UNKNOWN. */
+  /** The requested resource does not exist. {@code code} is a problem code of API v1, such as RESTAURANT_UNKNOWN. */
   record NotFound(String code, String detail) implements Answer {}
 
-  /** A well-formed question that makes no sense, such as a cursor of another query. */
+  /** The query is well-formed but has an invalid value, such as a cursor from a different query. */
   record Invalid(String code, String pointer, String detail) implements Answer {}
 
 }

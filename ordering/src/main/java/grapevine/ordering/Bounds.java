@@ -6,10 +6,7 @@ import grapevine.ordering.text.TextCleaner;
 import java.time.DateTimeException;
 import java.util.List;
 
-/**
- * Upper limits for everything that a client can send. The constructors of requests refuse more,
- * with a message for the client.
- */
+/** Upper limits for everything that a client can send. Request constructors reject larger values with a message for the client. */
 public final class Bounds {
   public static final int ID_CHARS = 100;
   public static final int NAME_CHARS = 100;

@@ -5,10 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/**
- * How the keys of facts are made, and the fact that every decision leaves. Each feature has its own
- * facts. All are on disks, so they must never change.
- */
+/** Builds the keys of facts (the key-value pairs that forced updates write), and defines the facts that belong to no single feature. All are stored on disk, so they must never change. */
 public final class ForcedFacts {
 
   /** The kind of an account's fact. The index lists all of these under one subject. */
@@ -20,7 +17,7 @@ public final class ForcedFacts {
   private ForcedFacts() {}
 
   /**
-   * How a call id was decided.
+   * The stored result of the forced update with a given call id.
    *
    * @param audience as in {@code ForcedRules.Outcome}; null is not written
    * @param placedAtMillis of a refused order, so that retention finds it; null is not written

@@ -3,7 +3,7 @@ package grapevine.ordering;
 import grapevine.protocol.CallId;
 import java.util.List;
 
-/** An operation that is decided in the one sequence of the whole cluster (R23). */
+/** An operation that all replica managers decide in the same total order (R23). */
 public interface ForcedOperation extends Operation {
   /** Writes the facts that it changes. The result may depend only on this record and the state. */
   ForcedResult decide(ForcedState state);

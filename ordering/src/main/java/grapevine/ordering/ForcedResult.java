@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.ordering.orders.QuarterHour;
 import java.util.List;
 
-/** How a forced operation was decided. It is kept, so that retries get the same result. */
+/** The result of a forced operation. It is stored, so that retries get the same result. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "result")
 public sealed interface ForcedResult {
   ForcedResult DONE = new Done();
@@ -13,7 +13,7 @@ public sealed interface ForcedResult {
 
   record Done() implements ForcedResult {}
 
-  /** Somebody else has the name. */
+  /** The requested name is already taken. */
   record NameTaken() implements ForcedResult {}
 
   record ClaimLost(String by) implements ForcedResult {}
@@ -27,10 +27,10 @@ public sealed interface ForcedResult {
 
   record VoucherUsedUp(String code) implements ForcedResult {}
 
-  /** The voucher now gives another discount than the order has. */
+  /** The voucher's discount has changed since the order was priced. */
   record VoucherChanged(String code, long discountPence) implements ForcedResult {}
 
-  /** Another voucher has this code. */
+  /** A voucher with this code already exists. */
   record VoucherTaken(String code) implements ForcedResult {}
 
   /** The operation is unknown or invalid. It has no effect at any replica manager. */
@@ -39,16 +39,16 @@ public sealed interface ForcedResult {
   /** The account does not exist, or was deleted. */
   record AccountGone() implements ForcedResult {}
 
-  /** The link is unknown, used or expired, or not for this. */
+  /** The one-time link is unknown, used, expired or meant for a different purpose. */
   record LinkGone() implements ForcedResult {}
 
-  /** The restaurant has as many people as it may have, or the account as many jobs. */
+  /** The restaurant has reached its staff limit, or the account its limit of staff roles. */
   record StaffFull() implements ForcedResult {}
 
-  /** The password that the caller knew is no longer the account's. */
+  /** The account's password has changed since the caller verified it. */
   record PasswordChanged() implements ForcedResult {}
 
-  /** What the update was about has changed meanwhile. It has no effect. */
+  /** The data that the update was based on has changed, so the update has no effect. */
   @JsonTypeName("overtaken")
   record Superseded() implements ForcedResult {}
 
@@ -62,6 +62,6 @@ public sealed interface ForcedResult {
     }
   }
 
-  /** Less can be refunded than was asked for. */
+  /** The requested refund exceeds the amount that can still be refunded. */
   record RefundTooLarge(long leftPence) implements ForcedResult {}
 }

@@ -3,10 +3,7 @@ package grapevine.ordering;
 import grapevine.common.Json;
 import java.util.Optional;
 
-/**
- * Facts that only forced updates write, under keys of {@link ForcedFacts}. A decision may read
- * nothing else (R23).
- */
+/** The key-value store of facts that only forced updates write. A forced operation may read nothing else when it is decided (R23). {@link ForcedFacts} builds the keys. */
 public interface ForcedState {
   Optional<byte[]> get(String key);
 

@@ -3,10 +3,7 @@ package grapevine.ordering;
 import grapevine.ordering.state.Fact;
 import java.util.Locale;
 
-/**
- * The kind of an executed operation, by which queries find its row. There is one object for each
- * kind. The operations declare them, apart from those here.
- */
+/** The kind of an executed operation, by which queries find its row. There is one instance for each kind. The shared kinds are declared here, and the others by their operations. */
 public final class OperationKind {
   public static final OperationKind ORDER = new OperationKind(0, "order");
   public static final OperationKind ORDER_EVENT = new OperationKind(1, "order_event");

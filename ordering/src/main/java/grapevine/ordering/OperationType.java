@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How operations of one type are named and stored. Disks depend on all of it: it must never change.
+ * Defines the JSON name and the indexing of one type of operation. Stored data depends on both, so they must never change.
  *
  * @param name in the field {@code op} of its JSON
  * @param index where queries find its row. Empty if a field is missing that an index needs

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operations of all features. It tells Jackson their names. */
+/** Looks up operation types by name or class, and resolves their JSON type names for Jackson. */
 public final class OperationTypes extends TypeIdResolverBase {
   private static final long serialVersionUID = 1;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ErasedValues;
 
 /**
- * An account as the cluster knows it.
+ * A user account, as stored in the cluster.
  *
  * @param passwordHash only where it was asked for, and never of a deleted account; not for clients
  * @param customerId the customer id of the account's own orders: that of the guest who signed up,

@@ -8,10 +8,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * The forced facts about accounts, names and owners, and their keys. They are on disks, so they
- * must never change.
- */
+/** The stored facts about accounts, names and owners, and their keys. They are stored on disk, so they must never change. */
 public final class AccountFacts {
   private static final String ACCOUNT = ForcedFacts.ACCOUNT;
 
@@ -89,7 +86,7 @@ public final class AccountFacts {
     }
   }
 
-  /** The accounts that have a job at a restaurant. Their {@link AccountStatus} says which. */
+  /** The accounts on a restaurant's staff. Each account's {@link AccountStatus} gives its staff role. */
   record StaffFact(SortedSet<String> accountIds) {
     static final StaffFact NONE = new StaffFact(new TreeSet<>());
   }

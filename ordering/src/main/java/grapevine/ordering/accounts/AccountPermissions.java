@@ -5,8 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an account may do now, beyond or short of its role. It can change during a session, so it is
- * not signed into it: front ends ask for it when they check the session.
+ * An account's current permissions where they differ from its role's. They can change during a session, so they are not in the signed session: front ends fetch them when they check it.
  *
  * @param jobs by restaurant
  * @param barred whether a courier lacks the approval for public deliveries

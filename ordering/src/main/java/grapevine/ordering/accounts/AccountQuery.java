@@ -10,7 +10,7 @@ import java.util.List;
 /** Queries about accounts, names and the owners of restaurants, and their answers. */
 public sealed interface AccountQuery<A extends Answer> extends Query<A> {
 
-  /** The owner of a name, if it has one. */
+  /** Looks up the owner of a unique name. */
   record GetName(NameKind kind, String name) implements AccountQuery<FoundName> {
     public GetName {
       if (kind == null) {
@@ -59,7 +59,7 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
       implements Answer {}
 
   /**
-   * Accounts, the one that changed last first.
+   * Lists accounts, most recently changed first.
    *
    * @param pattern see {@link NamePattern}; null for all
    */
@@ -114,7 +114,7 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** What a link allows. Needs feature level 6. */
+  /** Looks up what a one-time link allows. Needs feature level 6. */
   record GetLink(String linkId, long atMillis) implements AccountQuery<FoundLink> {
     public GetLink {
       Bounds.required("linkId", linkId, Bounds.ID_CHARS);

@@ -142,7 +142,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         search(matches, list.cursor(), list.limit(), ROWS_MAX).page());
   }
 
-  /** A page of accounts, and how many were looked at for it. */
+  /** A page of accounts, and the number of accounts scanned to fill it. */
   public record SearchResult(AccountPage page, int looked) {}
 
   /** The newest accounts that are wanted, without the hashes of their passwords. */

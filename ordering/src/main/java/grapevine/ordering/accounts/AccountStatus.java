@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What has been decided about an account since it was created.
+ * The parts of an account that can be granted or withdrawn after its creation, such as courier approval and staff roles.
  *
  * @param passwordTurn how often the password has changed. Sessions of earlier turns have ended
  * @param keptSession the session that made the last change, and goes on; null after a reset

@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import java.util.Optional;
 
-/** Forced: approves a courier for public deliveries, or withdraws the approval. */
+/** Forced update: approves a courier for public deliveries, or withdraws the approval. */
 public record ApproveCourier(String accountId, boolean approved) implements ForcedOperation {
 
   public ApproveCourier {

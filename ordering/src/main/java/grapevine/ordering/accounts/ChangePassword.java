@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedState;
 import java.util.Optional;
 
 /**
- * Forced: replaces a password, and ends the account's other sessions.
+ * Forced update: replaces a password, and ends the account's other sessions.
  *
  * @param turn that of the password which the caller has shown. If it has changed since, this fails
  * @param keptSession null to end all sessions

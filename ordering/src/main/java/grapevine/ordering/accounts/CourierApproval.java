@@ -1,6 +1,6 @@
 package grapevine.ordering.accounts;
 
-/** Whether a courier may take the deliveries that are offered to all. */
+/** Whether a courier is approved to take deliveries that are offered to all couriers. */
 public enum CourierApproval {
   APPROVED,
 

@@ -13,7 +13,7 @@ import grapevine.ordering.cluster.SettingsFact;
 import java.util.Optional;
 
 /**
- * Forced: creates an account, and registers its name.
+ * Forced update: creates an account, and registers its name.
  *
  * @param name as it is shown
  * @param key as in {@link RegisterName}

@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import java.util.Optional;
 
-/** Forced: nobody can log in with the account any more. */
+/** Forced update: deletes an account, so that nobody can log in to it. */
 public record DeleteAccount(String accountId, long atMillis) implements ForcedOperation {
 
   public DeleteAccount {

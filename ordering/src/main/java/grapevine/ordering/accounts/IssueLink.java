@@ -5,7 +5,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced: makes a link that works once. */
+/** Forced update: creates a one-time link, such as an invitation or a password reset. */
 public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperation {
 
   public IssueLink {

@@ -1,6 +1,6 @@
 package grapevine.ordering.accounts;
 
-/** Each kind has its own names, so an account and a restaurant can have the same name. */
+/** A namespace for unique names. An account and a restaurant can have the same name, because their namespaces differ. */
 public enum NameKind {
   ACCOUNT,
   RESTAURANT

@@ -3,10 +3,7 @@ package grapevine.ordering.accounts;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.text.FoldedText;
 
-/**
- * A pattern for names, in which {@code *} stands for any characters and {@code ?} for one. Case and
- * accents do not matter. Matching goes back only to the last star, so no pattern takes long.
- */
+/** A wildcard pattern for names: {@code *} matches any characters and {@code ?} matches one. Case and accents are ignored. Matching backtracks only to the last star, so no pattern is slow. */
 public final class NamePattern {
   private final int[] pattern;
 

@@ -9,8 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a link that works once allows. The cluster keeps only a hash of the link's secret, its id.
- * Fields that the purpose does not need are null.
+ * Describes what a single-use link allows. The cluster stores only a hash of the link's secret, which is also its id. Fields that the purpose does not need are null.
  *
  * @param restaurantId where the job is, or which restaurant the new owner gets
  * @param accountId whose password is reset

@@ -5,10 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The table of what a restaurant's staff may do. Its owner and operators may do all of it. What
- * somebody may do with one order follows from it in {@code OrderPermissions}.
- */
+/** The actions that each staff role may perform at a restaurant. The owner and operators may perform all of them. {@code OrderPermissions} derives the permissions for a single order from these. */
 public enum Permission {
   /** See, take and move orders; say what has run out; pause; read the menu and the settings. */
   COOK("Only a restaurant's owner, managers and cooks can do this.", StaffRole.MANAGER, StaffRole.COOK),

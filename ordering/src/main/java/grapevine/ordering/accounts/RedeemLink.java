@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Forced: does what a link allows, and uses it up. If it is refused, nothing has changed and the
- * link still works. Exactly one of the three last fields is given.
+ * Forced update: performs the action that a one-time link allows, and invalidates the link. If the update is refused, nothing changes and the link still works. Exactly one of the last three fields is set.
  *
  * @param newAccount for somebody who has no account yet
  * @param accountId for somebody who has one

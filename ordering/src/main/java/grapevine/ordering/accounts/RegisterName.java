@@ -9,7 +9,7 @@ import grapevine.ordering.accounts.AccountFacts.NameFact;
 import java.util.Optional;
 
 /**
- * Forced: gives a name to its first owner for ever.
+ * Forced update: assigns a unique name permanently to the first owner who asks for it.
  *
  * @param name as it is shown
  * @param key the same for names that are too similar to have two owners. The front end computes it,

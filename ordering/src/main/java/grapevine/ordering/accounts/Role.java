@@ -1,6 +1,6 @@
 package grapevine.ordering.accounts;
 
-/** What an account is for. Everybody may order, whatever the role. */
+/** The type of an account. Accounts of every role may place orders. */
 public enum Role {
   CUSTOMER,
   /** Sees and moves the orders of the restaurants that it owns, and edits their menus. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 
 /**
- * The session of somebody who has logged in.
+ * The session of a logged-in user.
  *
  * @param id the id of the session, which ends at logout
  * @param customerId the customer id of the account's own orders

@@ -11,11 +11,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Signs and verifies the sessions that clients send. The text is base64url of the session and a
- * MAC. It is not encrypted, because it contains no secret. It does not show whether the session was
- * ended by logout. Safe for any number of threads.
- */
+/** Signs and verifies the sessions that clients send. The text is base64url of the session and a MAC. It is not encrypted, because it contains no secret. It does not show whether the session was ended by logout. Thread-safe. */
 public final class SessionSigner {
   public static final int TEXT_LENGTH_MAX = 2048;
   public static final long LIFETIME_MILLIS = TimeUnit.HOURS.toMillis(12);

@@ -9,7 +9,7 @@ import grapevine.ordering.accounts.AccountFacts.OwnerFact;
 import java.util.Objects;
 
 /**
- * Forced: gives a restaurant to an account.
+ * Forced update: makes an account the owner of a restaurant.
  *
  * @param accountId the new owner; null if the restaurant has no owner from now on
  */

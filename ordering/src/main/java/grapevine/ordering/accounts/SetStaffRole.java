@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Forced: gives an account a job at a restaurant, or another one.
+ * Forced update: sets or changes an account's staff role at a restaurant.
  *
  * @param job null to remove the account from the staff
  */

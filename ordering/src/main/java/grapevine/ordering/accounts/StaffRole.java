@@ -1,6 +1,6 @@
 package grapevine.ordering.accounts;
 
-/** What somebody does at a restaurant that belongs to another. See {@link Permission}. */
+/** An employee's role at a restaurant. {@link Permission} says what each role may do. */
 public enum StaffRole {
   MANAGER,
   COOK,

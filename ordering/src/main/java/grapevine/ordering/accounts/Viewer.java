@@ -5,7 +5,7 @@ import grapevine.ordering.Bounds;
 import java.util.Map;
 
 /**
- * The person who asks. The front end has verified who it is.
+ * The user on whose behalf a query runs. The front end has authenticated this user.
  *
  * @param customerId the customer id of the person's own orders
  * @param accountId null for a guest

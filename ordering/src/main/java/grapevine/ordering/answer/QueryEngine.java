@@ -14,7 +14,7 @@ import grapevine.protocol.Payload;
 import java.util.Optional;
 
 /**
- * Answers queries as one replica manager. Safe for any number of threads.
+ * Answers queries as one replica manager. Thread-safe.
  *
  * @param me the replica manager that answers
  * @param providers how it uses providers of open data

@@ -21,11 +21,7 @@ import grapevine.protocol.Payload;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Committed rows that are only in memory. They are read by the same code as rows on a real disk, so
- * a simulated disk gives the same answers. This class decides nothing. The caller decides which row
- * replaces another one.
- */
+/** An in-memory store of committed rows. Queries read it with the same code as a real database, so a simulated disk gives the same answers. The caller decides which row replaces which. */
 public final class RowsInMemory {
   private final RecentRows rows = new RecentRows();
   private final WorkListUpdater openWork = new WorkListUpdater(RowsOnDisk.NONE);

@@ -41,7 +41,7 @@ final class WatchQueryHandler {
   private final Map<Long, WatchResult.OrderBody> bodies = new LinkedHashMap<>();
   private int bytes;
 
-  /** Answers any other query, from the same state. */
+  /** Answers the queries that a watch target wraps, from the same state. */
   interface Dispatcher {
     Answer answer(Query<?> query) throws CommittedState.Outdated;
   }

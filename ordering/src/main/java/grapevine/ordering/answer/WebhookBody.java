@@ -13,7 +13,7 @@ import grapevine.ordering.webhooks.WebhookEvent;
 import java.util.Optional;
 
 /**
- * What the receiver of a webhook gets. It is made for each try, so no fact holds a customer's data.
+ * Builds the JSON body of a webhook request. The body is rebuilt for each attempt, so no stored fact contains customer data.
  *
  * @param timestamp when the event happened, in RFC 3339
  * @param data the order as its kitchen sees it now

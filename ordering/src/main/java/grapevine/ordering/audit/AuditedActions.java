@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which operations of all features use special rights, and what the record says of each. */
+/** Decides which operations are privileged actions, and what the audit log records for each. */
 public final class AuditedActions {
   /** Only owners and operators can make these. */
   private static final Set<Class<?>> ALWAYS =

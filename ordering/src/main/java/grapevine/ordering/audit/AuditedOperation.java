@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Forced: an operation that somebody makes with special rights. One decision does it and writes its
- * {@link AuditEntry}, so neither comes without the other. The result is the operation's own.
+ * Forced update: wraps a privileged operation. A single decision executes the operation and writes its {@link AuditEntry}, so neither happens without the other. The result is that of the wrapped operation.
  *
  * @param by the account; null for the cluster's credential
  * @param operation a forced one, or the event by which an operator corrects an order

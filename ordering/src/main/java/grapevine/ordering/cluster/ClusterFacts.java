@@ -4,10 +4,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The forced facts about the cluster itself, and their keys. They are on disks, so they must never
- * change.
- */
+/** The stored facts about the cluster itself, and their keys. They are stored on disk, so they must never change. */
 public final class ClusterFacts {
 
   /** Longer than a certificate is valid, and an invitation before it. */
@@ -16,8 +13,7 @@ public final class ClusterFacts {
   private ClusterFacts() {}
 
   /**
-   * Processes that were shut out, and up to when their invitations no longer count. They are
-   * sorted, so equal facts have equal bytes.
+   * The processes that were removed from the cluster, each with the time up to which its invitations are revoked. They are sorted, so equal facts have equal bytes.
    *
    * @param processes by role and name, with a blank between
    */

@@ -5,7 +5,7 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code cluster}. */
 public final class ClusterOperations {
   public static final List<OperationType> TYPES =
       List.of(

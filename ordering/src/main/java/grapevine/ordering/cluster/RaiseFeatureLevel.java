@@ -9,7 +9,7 @@ import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.protocol.Update;
 
 /**
- * Forced: all processes know this feature level, and the cluster uses it from now on (R26).
+ * Forced update: switches the cluster to a higher feature level, once all processes support it (R26).
  *
  * @param isNew true if the cluster has no data yet; else null, and not written
  * @param retentionMonths with which a new cluster begins; null, and then not written, for none

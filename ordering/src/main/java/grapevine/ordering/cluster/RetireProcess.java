@@ -7,10 +7,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
 import grapevine.protocol.Update;
 
-/**
- * Forced: a process is shut out. Certificates that follow from an invitation up to this time no
- * longer count. A later invitation lets it in again.
- */
+/** Forced update: removes a process from the cluster. Certificates from invitations issued up to this time are no longer accepted. A later invitation lets the process rejoin. */
 public record RetireProcess(ProcessIdentity.Role role, String name, long atMillis)
     implements ClusterOperation {
 

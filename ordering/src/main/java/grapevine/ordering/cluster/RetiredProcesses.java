@@ -6,7 +6,7 @@ import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads which processes were shut out. Used by one thread. */
+/** Reads which processes were removed from the cluster. Not thread-safe. */
 public record RetiredProcesses(CommittedStateSource states) implements AutoCloseable {
 
   /** With the time up to which their invitations no longer count, in milliseconds. */

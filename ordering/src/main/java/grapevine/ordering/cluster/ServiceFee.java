@@ -3,7 +3,7 @@ package grapevine.ordering.cluster;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
 
-/** What a delivery costs on top, as a share of its dishes. */
+/** An extra fee on delivery orders, as a share of the price of the dishes. */
 public record ServiceFee(int percent, long minPence, long maxPence) {
   public static final ServiceFee NONE = new ServiceFee(0, 0, 0);
 

@@ -6,7 +6,7 @@ import grapevine.ordering.Query;
 import java.util.Objects;
 
 /**
- * How the cluster does business: what operators have chosen, and the defaults for the rest.
+ * The cluster's business settings: the values that operators have chosen, and defaults for the rest.
  *
  * @param openToCouriers whether couriers who have signed up work without an approval
  * @param postcodeLookups whether postcodes are sent to an outside provider
@@ -40,7 +40,7 @@ public record Settings(
     MARKETPLACE
   }
 
-  /** Needs feature level 6. */
+  /** Reads the cluster's settings. Needs feature level 6. */
   public record GetSettings() implements Query<FoundSettings> {}
 
   public record FoundSettings(Settings settings) implements Answer {}

@@ -4,7 +4,7 @@ import grapevine.ordering.ForcedState;
 import java.util.Optional;
 
 /**
- * The forced fact behind {@link Settings}.
+ * The stored form of the {@link Settings} that operators have chosen.
  *
  * @param beganEmpty whether the cluster was started with settings, and not upgraded to them
  * @param hasOperator whether an operator's account was created since there are settings

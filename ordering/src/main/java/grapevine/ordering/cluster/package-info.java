@@ -1,2 +1,2 @@
-/** Operations on the cluster itself: the feature level, and processes that were shut out. */
+/** Cluster-wide state: the feature level, settings, retired processes and the progress of erasures. */
 package grapevine.ordering.cluster;

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads contacts from one committed state. Its lists begin with the newest. */
+/** Reads e-mail addresses, push subscriptions and saved addresses from one committed state. Lists are sorted newest first. */
 public record ContactReader(FactReader facts) {
   /** The most changes of one person or kitchen that are looked at. Older ones are forgotten. */
   private static final int CHANGES_MAX = 500;

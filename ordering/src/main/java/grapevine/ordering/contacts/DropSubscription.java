@@ -8,8 +8,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced: a push service has said that a subscription is gone. If its browser subscribes again
- * later, the new subscription counts.
+ * Forced update: removes a push subscription that the push service has reported as gone. If the browser subscribes again later, the new subscription is used.
  *
  * @param subscribedAtMillis the time of the {@link SetSubscription} that was tried
  */
@@ -21,7 +20,7 @@ public record DropSubscription(String person, String id, long subscribedAtMillis
     Bounds.required("id", id, Bounds.ID_CHARS);
   }
 
-  /** Its key has a hash of the device's address, so it is erased with the person. */
+  /** Marks a push subscription as gone. The fact's key contains a hash of the device's address, so it is erased with the person. */
   record Dropped(long subscribedAtMillis, String audience) {}
 
   public static DropSubscription of(SetSubscription gone) {

@@ -18,7 +18,7 @@ public record GetContacts(String person) implements Query<GetContacts.FoundConta
   }
 
   /**
-   * The lists begin with the newest.
+   * A person's contacts. Each list is sorted newest first.
    *
    * @param email null if there is none
    */

@@ -5,7 +5,7 @@ import grapevine.ordering.Position;
 import java.util.List;
 
 /**
- * Where a browser takes push messages, and the keys to encrypt them (RFC 8291).
+ * The endpoint at which a browser receives push messages, and the keys to encrypt them (RFC 8291).
  *
  * @param p256dh the browser's public key, in base64url
  * @param auth its secret, in base64url
@@ -22,7 +22,7 @@ public record PushSubscription(
     Bounds.required("auth", auth, Bounds.ID_CHARS);
   }
 
-  /** What the browser is told. One browser has one subscription for each purpose. */
+  /** The kind of notifications that a browser subscribes to. A browser has one subscription for each purpose. */
   public enum Purpose {
     /** The steps of the person's own orders. */
     CUSTOMER,
@@ -33,7 +33,7 @@ public record PushSubscription(
   }
 
   /**
-   * The restaurants within some metres of a place, or in some postcode districts.
+   * The area for which a courier wants notifications: a radius around a position, or a list of postcode districts.
    *
    * @param centre null if only the districts count
    * @param districts with a centre, they count only for restaurants without a position
@@ -51,7 +51,7 @@ public record PushSubscription(
     }
   }
 
-  /** The session that made the subscription, which ends with it. */
+  /** The session that created a push subscription. The subscription ends when that session ends. */
   public record Login(String sessionId, Integer passwordTurn) {}
 
   /**

@@ -5,7 +5,7 @@ import grapevine.ordering.places.Postcode;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Where a person has food delivered. {@code line2}, {@code phone} and the note may be null. */
+/** A saved delivery address. {@code line2}, {@code phone} and the note may be null. */
 public record SavedAddress(
     String name, String line1, String line2, Postcode postcode, String phone, String doorNote) {
   public SavedAddress {

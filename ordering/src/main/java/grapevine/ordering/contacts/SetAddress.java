@@ -8,8 +8,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
 
 /**
- * Saves or removes one of an account's delivery addresses. Of each id, the newest by (lamport, call
- * id) counts.
+ * Saves or removes one of an account's delivery addresses. For each id, the newest by (Lamport timestamp, call id) wins.
  *
  * @param address null removes it
  */

@@ -8,7 +8,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
 
 /**
- * Sets or removes a person's e-mail address. The newest by (lamport, call id) counts.
+ * Sets or removes a person's e-mail address. The newest by (Lamport timestamp, call id) wins.
  *
  * @param email null removes it
  * @param sender stands for the network that the request came from, for limits; null if not known

@@ -10,8 +10,7 @@ import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /**
- * Sets or removes one of a person's push subscriptions. Of each id, the newest by (lamport, call
- * id) counts.
+ * Sets or removes one of a person's push subscriptions. For each id, the newest by (Lamport timestamp, call id) wins.
  *
  * @param restaurantId null unless it is for a kitchen
  * @param push null removes it

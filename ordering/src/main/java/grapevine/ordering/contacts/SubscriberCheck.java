@@ -10,12 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Says whether anybody is to be told of an order that is placed now. Every order asks this, so the
- * answers are remembered until a contact changes.
- */
+/** Checks whether anybody has subscribed to notifications about an order that is placed now. Every order needs this check, so results are cached until a contact changes. */
 public record SubscriberCheck(ContactReader contacts) {
-  /** Where couriers have subscribed. */
+  /** The areas for which couriers have subscribed to notifications. */
   private record Areas(boolean isEverywhere, List<PushSubscription.Area> areas) {}
 
   /** Whether any customer has ever given a contact. Until then, none has to be looked up. */

@@ -9,7 +9,7 @@ import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.ClaimFact;
 import java.util.Optional;
 
-/** Forced: gives the delivery to this courier until the courier releases it. */
+/** Forced update: gives the delivery to this courier until the courier releases it. */
 public record ClaimDelivery(String orderId, String courier) implements ForcedOperation {
 
   public ClaimDelivery {

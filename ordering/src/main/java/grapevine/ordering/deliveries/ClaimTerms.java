@@ -3,7 +3,7 @@ package grapevine.ordering.deliveries;
 import grapevine.ordering.accounts.Viewer;
 
 /**
- * Who may claim a delivery, and how its courier came by it.
+ * The conditions under which a courier may claim a delivery, and how the courier obtained it.
  *
  * @param publicAtMillis before this time it is offered only to the restaurant's own drivers
  * @param claimant who holds the claim, which a hand-over may have overruled; null if nobody does

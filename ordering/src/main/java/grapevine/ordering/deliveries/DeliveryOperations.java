@@ -3,7 +3,7 @@ package grapevine.ordering.deliveries;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code deliveries}. */
 public final class DeliveryOperations {
   public static final List<OperationType> TYPES =
       List.of(

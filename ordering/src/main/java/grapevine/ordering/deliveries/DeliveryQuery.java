@@ -42,9 +42,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * Deliveries that a courier can claim, from the last day. The list of all restaurants starts with
-   * the order that was accepted last. The list of one restaurant starts with the order that was
-   * placed last.
+   * Lists the last day's deliveries that a courier can claim. The list for all restaurants starts with the most recently accepted order. The list for one restaurant starts with the most recently placed order.
    *
    * @param restaurantId null for all restaurants
    * @param own true for one of that restaurant's own drivers; else null, and not written
@@ -67,7 +65,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * Deliveries that a courier has and has not finished, the newest first.
+   * Deliveries that a courier has and has not finished, newest first.
    *
    * @param rights as in {@link Viewer}
    */
@@ -105,7 +103,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** Deliveries that a courier has finished since feature level 6, the newest first. */
+  /** Deliveries that a courier has finished since feature level 6, newest first. */
   record ListDelivered(String courier, int limit, String cursor)
       implements DeliveryQuery<OrderQuery.FoundOrders> {
     public ListDelivered {

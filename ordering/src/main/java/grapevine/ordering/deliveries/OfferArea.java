@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Where a courier works: at the restaurants of some postcode districts, or at those within some
- * metres of a place, as the crow flies.
+ * The area in which a courier picks up orders: a list of postcode districts, or a straight-line radius around a position.
  *
  * @param centre null if only the districts count
  * @param districts with a centre, they count only for restaurants without a position

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Finds the offers of an area in its cells and districts, from one committed state. */
+/** Finds the delivery offers in a courier's area, by map cell and postcode district, from one committed state. */
 public record OfferAreaReader(OpenOrderLists lists, OrderQueryHandler orders, RestaurantReader kitchens) {
   private record NearbyOffer(ListCursor rank, int metres, WorkListEntry listing) {}
 

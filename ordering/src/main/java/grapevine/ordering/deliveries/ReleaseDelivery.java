@@ -9,7 +9,7 @@ import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.ClaimFact;
 import java.util.Optional;
 
-/** Forced: the courier gives the delivery back. */
+/** Forced update: a courier gives up a claimed delivery. */
 public record ReleaseDelivery(String orderId, String courier) implements ForcedOperation {
 
   public ReleaseDelivery {

@@ -8,7 +8,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.DeleteAccount;
 
 /**
- * Forced: an erasure enters its next stage.
+ * Forced update: an erasure enters its next stage.
  *
  * @param turn of {@link ErasureProgress}, as the member has read it
  */

@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced: a member says how far it has got with all erasures.
+ * Forced update: a member reports its progress with all erasures.
  *
  * @param member with its incarnation
  */

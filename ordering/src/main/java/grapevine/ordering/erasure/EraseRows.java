@@ -10,8 +10,7 @@ import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
- * Forced: erases rows of an erasure. They are named one by one and have settled, so every member
- * has the same rows when it executes this (R28).
+ * Forced update: erases a batch of rows for an erasure. The rows are listed explicitly and have reached every member, so all members erase the same rows (R28).
  *
  * @param turn of {@link ErasureProgress}, as the member has read it
  * @param rows the call ids of operations and facts

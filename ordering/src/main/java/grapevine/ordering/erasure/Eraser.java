@@ -20,11 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * One member's part in all erasures (R27 to R29). It is pure, and the simulator runs it too. Each
- * look reads one committed state and proposes at most one step. A step may be lost or repeated,
- * because the facts say what is open. One thread owns it.
- */
+/** Drives erasures of personal data forward on one member (R27 to R29). It does no I/O, so the simulator runs it too. Each poll reads one committed state and proposes at most one step. A step may be lost or repeated, because the stored facts record the remaining work. One thread owns it. */
 public final class Eraser {
   /**
    * Front ends trust a session for five seconds, and a call that they have begun takes two more.

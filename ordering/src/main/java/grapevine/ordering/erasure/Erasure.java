@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A fact: an immediate update that forgets a person or old orders, and how far it is.
+ * The stored record of a request to erase a person's data or old orders, with its progress. An erasure is an immediate update in the paper's terms.
  *
  * @param turn of {@link ErasureProgress}, when it entered its stage
  * @param stageAtMillis when it entered its stage
@@ -40,7 +40,7 @@ public record Erasure(
   /** The time of one that a restore has completed. Its list does not say when it first was. */
   static final long BY_RESTORE = 0;
 
-  /** Each erasure passes through these from top to bottom. */
+  /** The stages of an erasure, in the order in which it passes through them. */
   public enum Stage {
     /** Open orders finish first. */
     ASKED,
@@ -55,14 +55,14 @@ public record Erasure(
     COMPLETE
   }
 
-  /** A fact: the last erasure that was asked for an account or a guest. */
+  /** A stored fact: the most recent erasure requested for an account or a guest. */
   public record LastForPerson(String erasureId) {
     public static String key(String personId) {
       return ForcedFacts.key("last-erasure", personId);
     }
   }
 
-  /** A fact: the erasure has erased its last row. The fact's own row says at which place. */
+  /** A stored fact: an erasure has erased its last row. The fact's own row gives the position in the forced sequence at which that happened. */
   record AllRowsErased() {
     static String key(String erasureId) {
       return ForcedFacts.key("erasure-emptied", erasureId);

@@ -13,8 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The erasures that a restore must do again (R30). It names nobody, so it may outlive all backups.
- * Copies of any age can be merged in any order. {@link ErasureListFormat} is its form in a file.
+ * The erasures that must be repeated after a backup is restored (R30). The list contains no personal data, so it may be kept longer than any backup. Copies of any age can be merged in any order. {@link ErasureListFormat} defines its file format.
  *
  * @param entries the oldest first, each id once, and of retention only the one that reaches
  *     furthest
@@ -25,7 +24,7 @@ public record ErasureList(List<Entry> entries) {
 
   public static final ErasureList EMPTY = new ErasureList(List.of());
 
-  /** One erasure. That of a person is listed as soon as it is asked for. */
+  /** One erasure in the list. The erasure of a person is listed as soon as it is requested. */
   public record Entry(String id, long askedAtMillis, ErasureScope scope) {
     public Entry {
       Bounds.required("id", id, Bounds.ID_CHARS);

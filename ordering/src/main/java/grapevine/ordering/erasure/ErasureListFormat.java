@@ -19,9 +19,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * An {@link ErasureList} as a file has it: a heading, a line with a checksum for each erasure, and
- * a last line that counts them. It is needed after a disaster, so the intact lines of a damaged
- * file are still read. Later releases must read this format.
+ * Reads and writes the file format of an {@link ErasureList}: a header, one line with a checksum for each erasure, and a last line with their count. The file is needed after a disaster, so the intact lines of a damaged file are still read. Later releases must read this format.
  *
  * @param clusterId of the cluster whose list it is
  * @param damage what is wrong with the file, as in "is cut off"; empty if it is whole
@@ -42,7 +40,7 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
   private static final Pattern ENTRY = Pattern.compile("(\\{.*\\})\\s+(\\p{XDigit}{8})");
   private static final Pattern END = Pattern.compile("End of (\\d{1,9})");
 
-  /** The text is no list that this program can read. The message goes on from the file's name. */
+  /** The file is not an erasure list that this release can read. The message is worded to follow the file's name. */
   public static final class Refused extends IOException {
     private static final long serialVersionUID = 1;
 

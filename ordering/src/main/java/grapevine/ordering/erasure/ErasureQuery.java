@@ -12,7 +12,7 @@ import java.util.List;
 /** Queries about erasures and personal data, and their answers. All need feature level 6. */
 public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
   /**
-   * Whom an operator means.
+   * Resolves an operator's input to the people and orders that an erasure would cover.
    *
    * @param account an id or a name, also of a deleted account; null if orders are named
    * @param wholeCustomer whether all else of the orders' guests, callers and account is meant too
@@ -27,7 +27,7 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
 
   record FoundScope(ErasureScope scope) implements Answer {}
 
-  /** What speaks against a new erasure of this scope. */
+  /** Checks whether anything prevents a new erasure of this scope. */
   record CheckScope(ErasureScope scope, long atMillis) implements ErasureQuery<ScopeCheckResult> {
     public CheckScope {
       Bounds.present("scope", scope);
@@ -47,7 +47,7 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** What an erasure of this scope would take. */
+  /** Previews the data that an erasure of this scope would remove. */
   record GetPreview(ErasureScope scope) implements ErasureQuery<Preview> {
     public GetPreview {
       Bounds.present("scope", scope);
@@ -78,7 +78,7 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** The one that has changed last comes first. */
+  /** Lists erasures, most recently changed first. */
   record ListErasures(int limit, String cursor, long atMillis)
       implements ErasureQuery<FoundErasures> {
     public ListErasures {
@@ -93,7 +93,7 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * One page of all that is known of the people in a scope.
+   * Reads one page of all stored data about the people in a scope.
    *
    * @param after null for the first page
    */
@@ -106,7 +106,7 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
 
   record FoundPersonalData(PersonalDataPage page) implements Answer {}
 
-  /** Who outside the cluster gets personal data. */
+  /** Lists the third parties that receive personal data from the cluster. */
   record GetPrivacy() implements ErasureQuery<FoundPrivacy> {}
 
   /**

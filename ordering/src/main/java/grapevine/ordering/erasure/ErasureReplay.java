@@ -12,11 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The steps with which a restore does the erasures of a list again, and finishes the open ones of
- * its backup (R30). Nobody else works on the state, so nothing is waited for. The steps depend only
- * on the state and the list, so every machine takes the same.
- */
+/** Computes the steps with which a restore repeats the erasures in an erasure list, and finishes those that were incomplete in the backup (R30). No other process uses the state, so no step waits for confirmation. The steps depend only on the state and the list, so they are the same on every machine. */
 public final class ErasureReplay {
   /** At this time every order is long overdue, so none counts as open. */
   private static final long END_OF_TIME = Long.MAX_VALUE;

@@ -34,10 +34,7 @@ import java.util.TreeMap;
 /**
  * Finds the next rows that an erasure of any scope has to erase.
  *
- * <p>No index lists orders by age. So this reads the rows in the sequence in which this member has
- * executed them, and remembers for each block of rows how old its oldest personal data is. It reads
- * a block again only if that is due. This misses no row, whatever its restaurant and however late
- * it came. An instance serves one database, and one thread owns it.
+ * <p>No index lists orders by age. So this class scans the rows in the order in which this member executed them, and remembers the age of the oldest personal data in each block of rows. It rescans a block only when that data is due for erasure. No row is missed, whatever its restaurant and however late it arrived. An instance serves one database, and one thread owns it.
  */
 public final class ErasureRowFinder {
   /** How many sequence numbers a block has. */
@@ -61,8 +58,7 @@ public final class ErasureRowFinder {
           OperationKind.FACT);
 
   /**
-   * What a finder has learned. It stays true for the same database, because no change makes a row
-   * older.
+   * The age of the oldest personal data in each scanned block of rows. It stays valid for the same database, because no change makes a row older.
    *
    * @param sequence of the last row that it covers
    * @param oldestMillis by the number of the block. Blocks without personal data of orders are left
@@ -135,7 +131,7 @@ public final class ErasureRowFinder {
     }
   }
 
-  /** Its methods add a row to the remains if it is due, and return the time by which it ages. */
+  /** One scan for rows to erase. Its methods add a row to the batch if it is due, and return the time from which the row's age is measured. */
   private final class Search {
     private final long beforeMillis;
     private final CommittedState state;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What an erasure removes. It names nobody: its ids are random, and lead to no person afterwards.
+ * The people and orders whose data an erasure removes. It contains only random ids, which identify nobody after the erasure.
  *
  * @param accountId null for none
  * @param guestIds what these guests have done without a login

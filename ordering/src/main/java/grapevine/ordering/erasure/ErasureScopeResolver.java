@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds out whom an operator means by a name, an id or some orders. */
+/** Resolves an account name, an id or a list of orders that an operator has entered to an {@link ErasureScope}. */
 record ErasureScopeResolver(FactReader facts) {
   Answer answer(ErasureQuery.FindScope find) throws CommittedState.Outdated {
     return find.account() == null ? ofOrders(find) : ofAccount(find.account());

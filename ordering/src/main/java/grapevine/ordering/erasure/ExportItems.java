@@ -42,7 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** What an export shows of a row. It leaves out secrets: passwords, and the keys of devices. */
+/** Converts rows to the items of a personal data export. It leaves out secrets: passwords and device keys. */
 final class ExportItems {
   private ExportItems() {}
 

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads one page of an export from the rows that an erasure would find. It is used once. */
+/** Reads one page of a personal data export, from the same rows that an erasure would remove. An instance can be used only once. */
 final class ExportPageReader {
   /** So a page holds up the other queries for a few milliseconds only. */
   private static final int ROWS_MAX = 100;

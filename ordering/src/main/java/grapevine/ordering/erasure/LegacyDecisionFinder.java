@@ -7,10 +7,7 @@ import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;
 
-/**
- * Finds decisions that were made below feature level 6. The hashes of their requests allow a guess
- * at a name, but they have no audience. So they are found beside the facts that they wrote.
- */
+/** Finds the stored results of forced updates that were decided below feature level 6. Their request hashes could be used to confirm a guessed name, but they are not indexed by person. So they are found through the facts that they wrote. */
 final class LegacyDecisionFinder {
   /** A decision's row comes last, and no operation of those levels wrote more facts of a person. */
   private static final int ROWS_BEHIND_MAX = 4;

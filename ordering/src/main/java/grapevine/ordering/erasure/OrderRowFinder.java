@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds the rows of an order that can hold personal data, apart from its own. */
+/** Finds the rows related to an order that can contain personal data, except the order's own row. */
 final class OrderRowFinder {
   private OrderRowFinder() {}
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Rows of one state, the newest first. They are read page by page, however many there are. */
+/** A list of rows from one state, newest first. It is read page by page, so it can be of any length. */
 interface PagedRows {
   int PAGE = 200;
 

@@ -3,7 +3,7 @@ package grapevine.ordering.erasure;
 import java.util.List;
 
 /**
- * One page of an export. An item can come twice, because a row can be found in two ways.
+ * One page of a personal data export. An item can appear twice, because a row can be found in two ways.
  *
  * @param next null on the last page
  */
@@ -47,7 +47,7 @@ public record PersonalDataPage(List<Item> items, Cursor next) {
   public record Item(Part part, String id, String json) {}
 
   /**
-   * Where a page has ended.
+   * The position at which the next page of an export starts.
    *
    * @param list the number of a {@link PagedRows}
    * @param after a cursor in that list; null for its start

@@ -41,7 +41,7 @@ import java.util.function.Predicate;
  * both read them here, so neither can miss what the other finds.
  */
 public record PersonalRowFinder(ErasureScope scope, CommittedState state) {
-  /** Gets rows one by one, and returns false when it has enough. */
+  /** Receives rows one by one, and returns false to stop the scan. */
   public interface Visitor {
     boolean visit(OperationRow row) throws CommittedState.Outdated;
   }

@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced: begins an erasure. An id that is known changes nothing. */
+/** Forced update: starts an erasure. It has no effect if an erasure with this id already exists. */
 public record RequestErasure(String id, ErasureScope scope, long atMillis) implements ForcedOperation {
 
   public RequestErasure {

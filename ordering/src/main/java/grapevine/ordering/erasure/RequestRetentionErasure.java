@@ -14,9 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Forced: a member finds orders that are older than the retention. Erasing cannot be undone, so one
- * clock is not trusted. The erasure begins when a majority has asked with clocks that are less than
- * a day apart, and the earliest of these clocks counts.
+ * Forced update: a member asks to erase orders that are older than the retention period. Erasing cannot be undone, so a single clock is not trusted. The erasure starts when a majority has asked with clocks that are less than a day apart, and it uses the earliest of these clocks.
  *
  * @param member with its incarnation
  * @param majority how many members are one

@@ -33,12 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * R30: says what a retired member may resubmit of the updates that only it had. An erasure that had
- * erased its last row before the retirement has gathered all that came before it. Any other has
- * missed these updates, so the member blanks them itself, before another log gets them. It is pure.
- * Use one for all records of a retired member, in their sequence.
- */
+/** Removes erased personal data from the updates that a retired member resubmits because no other member had them (R30). An erasure that erased its last row before the retirement had already collected all earlier updates. Any other erasure has missed these updates, so the member redacts them before they reach a different log. The filter does no I/O. Use one instance for all records of a retired member, in order. */
 public final class ResubmissionFilter {
   private static final int PAGE = 200;
 

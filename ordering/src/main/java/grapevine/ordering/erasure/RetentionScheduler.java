@@ -7,7 +7,7 @@ import grapevine.protocol.MemberId;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Decides when one member asks for an erasure of old orders. One thread owns it. */
+/** Decides when a member requests the erasure of orders that are older than the retention period. One thread owns it. */
 final class RetentionScheduler {
   /** The pause after a search that has found nothing due. */
   private static final long REST_MILLIS = TimeUnit.HOURS.toMillis(1);

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A fact: the last erasure of old orders, and which members ask for the next one.
+ * A stored fact: the last erasure of old orders, and which members ask for the next one.
  *
  * @param erasureId null before the first
  * @param months the retention for which the last one was asked

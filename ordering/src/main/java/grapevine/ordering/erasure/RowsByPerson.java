@@ -22,11 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Lists what each person has written or registered, and the mails and push messages to a person or
- * about an order. The indexes of these rows are taken by their threads and restaurants, so an
- * export or an erasure would otherwise have to read all rows.
- */
+/** Maintains a list for each person of the rows that the person has written or registered, and of the e-mails and push messages to a person or about an order. Both indexes of these rows are already used for threads and restaurants, so without these lists an export or an erasure would have to scan all rows. */
 public final class RowsByPerson {
   /** The kinds of operations that have an author. */
   public static final List<OperationKind> KINDS =

@@ -28,7 +28,7 @@ public final class ForcedRules {
   private ForcedRules() {}
 
   /**
-   * A decision.
+   * The result of a forced operation, and the rows that it adds or erases.
    *
    * @param getsRow whether the operation is now an order, or an event of one
    * @param erases the rows to erase

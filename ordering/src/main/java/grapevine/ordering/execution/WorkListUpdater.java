@@ -23,10 +23,7 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/**
- * Keeps the state of live orders and the lists of open work as rows are executed. Both are derived
- * from the rows, so they are no part of the digest. Used by the core's thread.
- */
+/** Keeps the state of live orders and the work lists as rows are executed. Both are derived from the rows, so they are not part of the digest. Used by the core's thread. */
 public final class WorkListUpdater {
   private final RowsOnDisk disk;
   private LongConsumer listener = list -> {};

@@ -8,7 +8,7 @@ import grapevine.ordering.notifications.Notification;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The mails that are about no order. Their names are on disks, as the subjects of tasks. */
+/** The kinds of e-mail that concern an account and not an order. The names are stored on disk, as the subjects of outbox tasks. */
 public enum AccountMail {
   CONFIRM,
   RESET,

@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Forced: decides whether a mail about an order may go to an unconfirmed address. Only the order's
- * first mail counts against the limits, so whoever got the confirmation also gets the refusal.
- */
+/** Forced update: decides whether an e-mail about an order may be sent to an unconfirmed address. Only the order's first e-mail counts against the rate limits, so a customer who got the order confirmation also gets a later rejection. */
 public record CheckMailRateLimit(String taskId, String orderId, String occasion, HashedRecipient to, long atMillis)
     implements ForcedOperation {
 

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes the mail of one task to one person. */
+/** Composes the e-mail for one outbox task and one recipient. */
 record MailComposer(Action action, Settings settings, Recipient to, MailKeys keys) {
 
   /**

@@ -13,10 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The forced facts about mail, and their keys. They are on disks, so they must never change. Each
- * audience is an {@link ErasedValues#audienceOf}, because these facts hold hashes of addresses.
- */
+/** The stored facts about e-mail, and their keys. They are stored on disk, so they must never change. They contain hashes of addresses, so each is indexed for erasure with {@link ErasedValues#audienceOf}. */
 public final class MailFacts {
   private MailFacts() {}
 
@@ -24,15 +21,14 @@ public final class MailFacts {
   record ConfirmedAddress(String address, String audience) {}
 
   /**
-   * Why a person's last mail has not gone to this address.
+   * The reason why a person's most recent e-mail was not sent to this address.
    *
    * @param hindrance null if a later mail was let through
    */
   public record LastUnsent(String address, UnsentReason hindrance, long atMillis, String audience) {}
 
   /**
-   * An account that has confirmed an address, and may have another by now. Each has a fact of its
-   * own, which is erased with it.
+   * An account that has confirmed an e-mail address; it may have changed its address since. Each account has its own fact, which is erased with the account.
    *
    * @param turn the one that has confirmed last has the highest
    */
@@ -41,7 +37,7 @@ public final class MailFacts {
     static final AddressOwner NOBODY = new AddressOwner(null, 0, null);
   }
 
-  /** It is never erased: the reader's wish has to outlive everybody who has given the address. */
+  /** Records that a mailbox has opted out of e-mail. It is never erased, because the opt-out must still apply after everybody who entered the address is erased. */
   record OptOut(boolean stopped) {}
 
   /**

@@ -9,10 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/**
- * Derives the secrets of the links in mails, and the hashes of addresses, from the cluster key. So
- * no log or backup holds a secret, or lets anybody try out addresses. Thread-safe.
- */
+/** Derives the secrets in e-mail links, and the hashes of addresses, from the cluster key. So logs and backups contain no secrets, and cannot be used to test guessed addresses. Thread-safe. */
 public final class MailKeys {
   private static final int BYTES = 16;
 
@@ -23,7 +20,7 @@ public final class MailKeys {
   }
 
   /**
-   * An address as facts know it.
+   * The keyed hashes that facts store in place of an e-mail address.
    *
    * @param address the hash of exactly this address
    * @param mailbox the same for all spellings that reach one mailbox

@@ -4,7 +4,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code mail}. */
 public final class MailOperations {
   public static final List<OperationType> TYPES =
       List.of(

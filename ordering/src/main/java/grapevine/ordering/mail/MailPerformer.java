@@ -18,10 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * Makes one try of a mail. A mail about an order to an unconfirmed address takes one try more: the
- * first only has {@link CheckMailRateLimit} decided, so that all members count in one sequence.
- */
+/** Makes one attempt to send an e-mail. An e-mail about an order to an unconfirmed address needs an extra attempt: the first only submits {@link CheckMailRateLimit}, so that all members share one count. */
 public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) implements ActionPerformer {
   /** The waits between the tries. Together they are nearly eight hours. */
   static final List<Duration> WAITS =
@@ -37,7 +34,7 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
 
   private static final String STALE = "Not sent: it is out of date, or the address was changed.";
 
-  /** What one state says about a task. Either it ends without a call, or it has a mail. */
+  /** The result of preparing a mail task: either an e-mail to send, or an outcome that ends the task without sending. */
   private record Draft(Attempt ending, Mail mail, HashedRecipient to) {
     static Draft unsent(Attempt ending) {
       return new Draft(ending, null, null);

@@ -18,7 +18,7 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
 
   record FoundRecipient(Recipient recipient, boolean mailIsOn) implements Answer {}
 
-  /** For whoever has shown the link in a mail about this order. */
+  /** Reads an order's status for a visitor who has opened the link in an e-mail about that order. */
   @JsonTypeName("get-order-news")
   record GetOrderStatusText(String orderId) implements MailQuery<FoundOrderStatusText> {
     public GetOrderStatusText {
@@ -29,7 +29,7 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
   @JsonTypeName("order-news")
   record FoundOrderStatusText(OrderStatusText news) implements Answer {}
 
-  /** The last mails, for operators. */
+  /** Lists the most recent e-mails, for operators. */
   record ListMails() implements MailQuery<FoundMails> {}
 
   /**

@@ -1,6 +1,6 @@
 package grapevine.ordering.mail;
 
-/** Hands a mail to a mail server within 30 seconds. Several threads call it at once. */
+/** Delivers an e-mail to a mail server, with a timeout of 30 seconds. Several threads call it concurrently. */
 public interface MailSender {
   /** For a replica manager that was given no mail server. */
   MailSender NONE =

@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced: notes why a mail has not gone, so that the person can be told. */
+/** Forced update: records why an e-mail was not sent, so that the recipient can be shown the reason. */
 public record RecordUnsentMail(String personId, String address, UnsentReason hindrance, long atMillis)
     implements ForcedOperation {
 

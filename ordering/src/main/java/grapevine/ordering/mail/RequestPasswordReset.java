@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Forced: mails a link that resets a password, if the account has confirmed an address with its
- * password. The result is the same if nothing is sent. Operators get no such mail: whoever could
- * read it, at the mail server or in the mailbox, would have the whole cluster.
+ * Forced update: queues an e-mail with a password reset link, if the account has confirmed an address with its password. The result does not reveal whether an e-mail is sent. Operators get no such e-mail, because anyone who could read it, at the mail server or in the mailbox, would control the whole cluster.
  *
  * @param accountId null if no account has the name
  * @param address the hash of what was typed, if that is an address; else null. It counts before the

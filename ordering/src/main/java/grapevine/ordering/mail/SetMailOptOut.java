@@ -5,9 +5,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/**
- * Forced: the reader of a mailbox stops our mails, whoever gives the address, or allows them again.
- */
+/** Forced update: opts a mailbox out of all e-mail from the cluster, regardless of who enters the address, or opts it back in. */
 public record SetMailOptOut(String mailbox, boolean stopped) implements ForcedOperation {
 
   public SetMailOptOut {

@@ -1,6 +1,6 @@
 package grapevine.ordering.mail;
 
-/** Why a mail has not gone to somebody. The names are on disks. */
+/** The reason why an e-mail was not sent. The names are stored on disk. */
 public enum UnsentReason {
   STOPPED(
       "The owner of this address has stopped our mails. If that is you, open the last link in one of them, and allow them again."),

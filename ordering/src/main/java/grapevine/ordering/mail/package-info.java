@@ -1,5 +1,2 @@
-/**
- * E-mail: what the cluster writes, to whom it may write, and the links in its mails. The addresses
- * are in the feature {@code contacts}. Facts here hold only keyed hashes of them.
- */
+/** Composes and sends e-mail, with its rate limits, opt-outs and links. The addresses are in the package {@code contacts}; facts here contain only keyed hashes of them. */
 package grapevine.ordering.mail;

@@ -8,10 +8,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
 import java.util.List;
 
-/**
- * The owner of an inbox has read these messages. They are named one by one, because a message that
- * arrives later can be listed before one that was read.
- */
+/** Marks messages in an inbox as read. The messages are listed explicitly, because a message that arrives later can sort before one that was already read. */
 public record MarkRead(String inbox, List<String> ids, long atMillis) implements Operation {
   public static final OperationKind KIND = new OperationKind(12, "messages_read");
   static final OperationType TYPE =

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A message as it is shown.
+ * A message between users, as the API returns it.
  *
  * @param about the order or, of a broadcast, the restaurant; null when it is about neither
  * @param role of the author in this thread, in lower case

@@ -3,12 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexEntry;
 
-/**
- * The keys of notices and messages (see {@link IndexEntry}). They are sorted by their Lamport
- * timestamps, not by the authors' clocks. The author of an answer has seen the question, so the
- * answer has the higher timestamp, even if a clock is wrong. Disks depend on it: it must never
- * change.
- */
+/** The index keys of notices and messages (see {@link IndexEntry}). Messages are sorted by Lamport timestamp, not by the authors' clocks. The author of a reply has seen the question, so the reply has the higher timestamp, even if a clock is wrong. The keys are stored on disk, so they must never change. */
 public final class MessageKeys {
 
   static final long BOARD = IndexKeys.of("board/notices");

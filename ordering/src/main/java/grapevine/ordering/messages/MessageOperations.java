@@ -3,7 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code messages}. */
 public final class MessageOperations {
   public static final List<OperationType> TYPES =
       List.of(PostNotice.TYPE, PostMessage.TYPE, MarkRead.TYPE);

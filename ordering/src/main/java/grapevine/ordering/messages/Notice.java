@@ -3,7 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.common.Hash128;
 import grapevine.ordering.Rfc3339;
 
-/** A line on the notice board; {@code at} is RFC 3339. */
+/** A post on the public notice board; {@code at} is RFC 3339. */
 public record Notice(String id, String text, String by, String at) {
   private static final String PREFIX = "n-";
 

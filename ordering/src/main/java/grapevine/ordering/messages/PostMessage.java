@@ -12,7 +12,7 @@ import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /**
- * A message, with the ids of its thread and inbox, as {@link ThreadNames} makes them.
+ * Posts a message to a thread and an inbox, whose ids come from {@link ThreadNames}.
  *
  * @param inbox where it is unread at first; null if it is only in its thread
  * @param about an order or a restaurant, or null

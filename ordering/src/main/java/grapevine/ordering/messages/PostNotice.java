@@ -9,7 +9,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
-/** A notice that everybody can read. */
+/** Posts a notice that everybody can read. */
 public record PostNotice(Author by, String text, long atMillis) implements Operation {
   public static final OperationKind KIND = new OperationKind(10, "notice");
   static final OperationType TYPE =

@@ -6,10 +6,7 @@ import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Holds a message back until this member has the rows that it follows from. A decision can arrive
- * before their gossip, and the sender would take the message for outdated.
- */
+/** Delays a notification until this member has the rows that caused it. A forced update can arrive before gossip brings those rows, and the sender would then drop the notification as outdated. */
 public record DeferringPerformer(ActionPerformer sender) implements ActionPerformer {
   private static final long PAUSE_MILLIS = 1_000;
 

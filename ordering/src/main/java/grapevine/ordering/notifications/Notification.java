@@ -7,7 +7,7 @@ import grapevine.ordering.outbox.Task;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One message to one person, as a task holds it. It has ids only.
+ * One notification to one person, as stored in an outbox task. It contains only ids.
  *
  * @param subscriptionId null for an e-mail
  * @param atMillis when it happened, or for an order for later when it is due

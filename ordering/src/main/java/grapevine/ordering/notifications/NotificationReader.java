@@ -18,10 +18,7 @@ import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.CommittedState;
 import java.util.Optional;
 
-/**
- * Reads what a performer needs to send a message, from one committed state. Rights count as they
- * are now, and so does the order: what is no longer true is not told.
- */
+/** Reads the data needed to send a notification, from one committed state. It uses the current permissions and order status, so an outdated notification is not sent. */
 public record NotificationReader(ContactReader contacts) {
   public static NotificationReader of(CommittedState state) {
     return new NotificationReader(ContactReader.of(state));

@@ -1,6 +1,6 @@
 package grapevine.ordering.notifications;
 
-/** Why somebody is told of an order. Tasks hold the names, so they must never change. */
+/** The reason for a notification about an order. Outbox tasks store the names, so they must never change. */
 public enum NotificationType {
   /** The order has reached the kitchen. An online order does that when it is paid. */
   PLACED(true),

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the newly announced events of an order mean for people. They are told the status that
- * counts, and not each event: a step that has lost to a concurrent one is never told.
+ * Works out which notifications an order's new events require. People are notified of the resulting status and not of each event, so a command that lost to a concurrent one causes no notification.
  *
  * @param heard the highest status that people knew of before
  */

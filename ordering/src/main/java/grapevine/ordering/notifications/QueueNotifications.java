@@ -14,8 +14,7 @@ import grapevine.ordering.webhooks.WebhookFacts;
 import java.util.List;
 
 /**
- * Forced: announces events, and wants the messages to people that follow from them. It loses if
- * anything was announced since its member read the order. So each message is wanted once.
+ * Forced update: marks an order's events as announced, and queues the resulting notifications. It is rejected if any event was announced after its member read the order, so each notification is queued once.
  *
  * @param announcedBefore how many events of the order were announced when it was read
  * @param status the highest that people know of, with these messages
@@ -30,7 +29,7 @@ public record QueueNotifications(
     messages = List.copyOf(messages);
   }
 
-  /** A fact: the highest status of an order that people know of. */
+  /** A stored fact: the highest status of an order that people have been notified of. */
   record NotifiedStatus(OrderStatus status) {
     static String key(String orderId) {
       return ForcedFacts.key("told", orderId);

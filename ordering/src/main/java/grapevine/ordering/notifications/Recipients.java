@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds the people who are told of one order: its customer, its kitchen and couriers nearby. */
+/** Finds the people to notify about an order: its customer, its kitchen and nearby couriers. */
 record Recipients(ContactReader contacts, PlaceOrder order) {
   /** Devices of one kitchen. */
   static final int KITCHEN_MAX = 30;

@@ -22,9 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Forced: saves how far one member has got with the events of an order. The member holds it in
- * memory first, and adds to it while it sends. It loses if anything was announced meanwhile. The
- * events that are then still unannounced are sent again.
+ * Forced update: saves which of an order's events a member has sent. The member first keeps this cursor in memory, and advances it while it sends. The update is rejected if any event was announced in the meantime. Events that are then still unannounced are sent again.
  *
  * @param announce the events that the member has read
  * @param announcedBefore how many events of the order were announced when the member began

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The orders with events of which their webhooks and their people have not been told. */
+/** The outbox trigger for orders with events that have not yet been sent to webhooks and notification recipients. */
 public final class UnannouncedOrders implements OutboxTrigger {
   /** Of one step. The order stays on the list until all are announced. */
   private static final int EVENTS_MAX = 50;

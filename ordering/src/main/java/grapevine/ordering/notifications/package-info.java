@@ -1,2 +1,2 @@
-/** Who is told what about an order, by e-mail and by push. */
+/** Decides who is notified about an order, by e-mail and by push message. */
 package grapevine.ordering.notifications;

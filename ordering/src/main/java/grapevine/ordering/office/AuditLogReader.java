@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the record of special rights, and looks up today's names for its ids. */
+/** Reads the audit log, and looks up the current names for the ids in it. */
 record AuditLogReader(CommittedState committed, FactReader facts, RestaurantReader kitchens) {
   /** An entry with two long lists of address exceptions has some 50 kB. */
   private static final int PAGE_BYTES_MAX = 256 << 10;

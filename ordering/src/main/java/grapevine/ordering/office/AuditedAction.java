@@ -8,8 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What was done with special rights. No erasure reaches it, so it must never hold a name, an
- * address or free text.
+ * Describes a privileged action for the audit log. Erasures do not change the audit log, so this must never contain a name, an address or free text.
  *
  * @param accountId whom it was done to; null if it is not about an account, and so the other ids
  * @param details amounts, ids and settings, under the names that the API shows
@@ -21,7 +20,7 @@ public record AuditedAction(
     String restaurantId,
     String orderId,
     SortedMap<String, JsonNode> details) {
-  /** The names are on disks, so they must never change. */
+  /** The kinds of privileged actions. The names are stored on disk, so they must never change. */
   public enum Kind {
     COURIER_APPROVED,
     APPROVAL_WITHDRAWN,

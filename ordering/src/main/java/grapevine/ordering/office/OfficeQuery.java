@@ -13,11 +13,7 @@ import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 
-/**
- * The operators' queries, and their answers. Front ends check who asks. A page can be empty
- * although more follow. In each answer, {@code looked} counts what was looked at, and {@code
- * nextCursor} is null on the last page.
- */
+/** The queries of the operators' back office, and their answers. Front ends check the caller's permissions. A page can be empty although more pages follow. In each answer, {@code looked} is the number of items scanned, and {@code nextCursor} is null on the last page. */
 public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
 
   /**
@@ -50,7 +46,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * Accounts that are not deleted, the one that changed last first.
+   * Searches accounts that are not deleted, most recently changed first.
    *
    * @param text empty for all
    * @param approval for only the couriers who have it; else null
@@ -67,7 +63,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   record AccountResults(AccountPage page, int looked) implements Answer {}
 
   /**
-   * Orders, restaurant by restaurant, and the newest of each first.
+   * Searches orders one restaurant at a time, newest first within each restaurant.
    *
    * @param text empty for all
    * @param restaurantId null for all
@@ -99,7 +95,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   record OrderResults(OrderPage page, int looked, int restaurantsLeft) implements Answer {}
 
   /**
-   * The orders whose money needs a person, the newest case first.
+   * Lists the orders with payment issues that need manual attention, newest issue first.
    *
    * @param restaurantId null for all
    */
@@ -158,7 +154,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * The record of special rights, the newest entry first.
+   * Lists the audit log, newest entry first.
    *
    * @param kind null for all
    */
@@ -169,10 +165,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /**
-   * The names are today's, so an erasure needs to change no entry. Null without an id, or if
-   * erased.
-   */
+  /** An audit entry with the current names for its ids. Names are looked up when the entry is read, so an erasure need not change any entry. A name is null if there is no id, or if it was erased. */
   record NamedAuditEntry(
       String id, AuditEntry entry, String byName, String accountName, String restaurantName) {}
 

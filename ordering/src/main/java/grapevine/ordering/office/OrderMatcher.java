@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds orders by number, name, street, phone or postcode. Only a match has its events read. */
+/** Finds orders by number, name, street, phone or postcode. It reads an order's events only if the order matches. */
 final class OrderMatcher extends OrderScan<OperationRow> {
   private static final int ORDERS_MAX = 1_000;
 

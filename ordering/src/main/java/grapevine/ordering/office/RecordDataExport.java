@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced: an operator gets somebody's personal data. That changes nothing but the record.
+ * Forced update: records in the audit log that an operator has exported a person's data. It changes nothing else.
  *
  * @param by the account; null for the cluster's credential
  * @param accountId whose data it is; null for a guest or a caller

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * One setting that an operator has changed, as the record keeps it.
+ * An operator's change to one setting, as the audit log stores it.
  *
  * @param from null if there was none, or if nobody had chosen and the default counted
  * @param to null if there is none now

@@ -1,6 +1,2 @@
-/**
- * What operators look for in the whole cluster, and the record of what was done with special
- * rights. The searches have no index, which every order would pay for. So each looks at a bounded
- * part, and says how far it came.
- */
+/** The operators' back office: cluster-wide searches and the audit log. The searches have no index, because an index would slow down every order. So each search scans a bounded number of items, and reports how far it got. */
 package grapevine.ordering.office;

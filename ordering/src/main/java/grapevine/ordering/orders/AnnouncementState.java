@@ -12,8 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What an order's rows have to tell webhooks and people, and how much of it is announced. It does
- * not depend on the sequence of the rows.
+ * Tracks which of an order's events must be sent to webhooks and notification recipients, and which have been announced. It does not depend on the order in which rows are added.
  *
  * @param history the events of the order's own rows, the oldest first; empty if nobody is told of
  *     this order

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 
 /**
- * When an order is expected at the customer's door, or can be collected.
+ * The estimated time at which an order is delivered or ready for collection.
  *
  * @param from in RFC 3339, as is {@code to}
  * @param preparationMinutes how long the kitchen usually takes

@@ -4,9 +4,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 
 /**
- * The restaurant gives a delivery to one of its own people, or takes it back. It is a causal
- * update, so it needs no majority. The newest one by (lamport, call id) counts. While it names
- * somebody, it wins over a courier's claim, because the restaurant has the food.
+ * Assigns a delivery to one of the restaurant's own drivers, or removes the assignment. It is a causal update, so it needs no majority. The newest one by (Lamport timestamp, call id) wins. An assignment overrides a courier's claim, because the restaurant has the food.
  *
  * @param driver the account that delivers; null to take the delivery back
  */

@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The limits that apply to a basket: portions, vouchers and places that can run out. They are not
- * part of the catalogue, but of the replicated state.
+ * The limited resources that a basket may need: portions, voucher uses and time slots. They come from the replicated state, not from the catalogue.
  *
  * @param stock the portions that the restaurant has left
  * @param voucher the basket's voucher; null unless it is an issued one

@@ -26,7 +26,7 @@ import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/** Answers what a customer asks before an order: the price, the free times, the last basket. */
+/** Answers a customer's queries before ordering: quotes, available time slots, and baskets for reordering. */
 public record BasketQueryHandler(
     CommittedState committed,
     RestaurantReader kitchens,

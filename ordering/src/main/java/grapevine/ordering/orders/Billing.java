@@ -6,7 +6,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Vat;
 
 /**
- * How an order is to be paid and taxed, as it was when the order was placed. Needs feature level 6.
+ * An order's payment and VAT terms at the time it was placed. Needs feature level 6.
  *
  * @param method null if nobody has said how it is paid at the door
  * @param account as in {@link Checkout}; null unless it is paid online

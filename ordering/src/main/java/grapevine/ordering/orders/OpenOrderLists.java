@@ -14,9 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The lists of open work as kitchens and couriers see them at one time, from one committed state.
- */
+/** Reads the lists of open orders that kitchens and couriers see at a given time, from one committed state. */
 public record OpenOrderLists(CommittedState committed) {
   public static final long OFFERED_MILLIS = TimeUnit.DAYS.toMillis(1);
 

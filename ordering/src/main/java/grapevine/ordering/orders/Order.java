@@ -84,7 +84,7 @@ public record Order(
   }
 
   /**
-   * Something that happened to the order; {@code at} is RFC 3339, {@code by} a role in lower case.
+   * An entry in an order's history. {@code at} is RFC 3339, and {@code by} is a role in lower case.
    *
    * @param reason the reason that was given; null, and then not written, if there was none
    */

@@ -8,16 +8,13 @@ import grapevine.protocol.Payload;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Caches the answers to queries for single orders, ready to be sent, because people look at an
- * order again and again.
- */
+/** Caches the serialized answers to queries for single orders, because clients read the same order repeatedly. */
 public final class OrderAnswerCache {
   /** About 4,000 answers. */
   private static final int BYTES_MAX = 8 << 20;
 
   /**
-   * An answer, and what it depends on beside the rows.
+   * A cached answer, with the values other than rows that it depends on.
    *
    * @param isSettled whether the order was settled, and so stays; null for a refusal, which is not
    *     cached

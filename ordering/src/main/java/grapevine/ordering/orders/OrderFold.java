@@ -7,11 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What events do to an order as people see it. A replica manager applies all of an order's events
- * to the order as it was placed. A front end applies a command to the order that it has read, so
- * that its answer equals the next read.
- */
+/** Applies events to an order as clients see it. A replica manager applies all of an order's events to the order as it was placed. A front end applies a command to the order that it has read, so that its response matches the next read. */
 public final class OrderFold {
   /** The events in an order's history from which its arrival is estimated. */
   private static final Set<String> MILESTONES =

@@ -6,7 +6,7 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationKind;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code orders}. */
 public final class OrderOperations {
   public static final List<OperationType> TYPES =
       List.of(

@@ -9,7 +9,7 @@ import grapevine.ordering.payments.ProviderStatus;
 import java.util.List;
 
 /**
- * An order's money, as API v1 shows it.
+ * An order's payment status and refunds, as API v1 shows them.
  *
  * @param method null if nobody has said how it is paid at the door
  * @param online where the money stands at the provider; null if the order was never to be paid

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who has a part in an order. Only this class decides who may see the order, and in which roles
- * somebody may give commands for it. Everybody else gets the answer that there is no such order.
+ * Decides who may see an order, and in which roles a user may give commands for it. No other class decides this. All other users are told that the order does not exist.
  *
  * @param owner the account that owns the restaurant, null when nobody does
  * @param byAccount as in {@link OrderPrivacy}

@@ -29,8 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The state of an order. It follows from the order's rows, in whatever sequence they are added by
- * {@link #after}. It gives the order as people see it, and its entries in the lists of open work.
+ * The current state of an order, computed from its rows. The result is the same in whatever order {@link #after} adds the rows. It provides the order as clients see it, and the order's entries in the work lists.
  *
  * @param events the oldest first
  * @param ofEvents the status without what the book of money says
@@ -75,7 +74,7 @@ public record OrderProgress(
       Comparator.comparingLong(Event::lamport).thenComparing(Event::callId);
 
   /**
-   * The order's own row.
+   * The data of the row that placed the order.
    *
    * @param facts null if this release cannot read it. Then the order is listed, but not shown
    */

@@ -119,7 +119,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * {@code exactStatus} distinguishes the two cancellations. The public status does not.
+   * An order. {@code exactStatus} distinguishes the kinds of cancellation, which the public status does not.
    *
    * @param customerId the customer who placed the order
    * @param actors the roles in which the viewer may act on the order, sorted; empty for an operator
@@ -153,7 +153,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * A restaurant's orders, the newest first, for its owner and for operators.
+   * A restaurant's orders, newest first, for its owner and for operators.
    *
    * @param later true for open orders that the kitchen need not see yet, the next one first; else
    *     null, and then not written
@@ -187,7 +187,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   record FoundOrders(OrderPage page) implements Answer {}
 
-  /** Where an order's book says that its money stands. Needs feature level 6. */
+  /** Reads the stage of an order's payment from its payment record. Needs feature level 6. */
   record GetPaymentStage(String orderId) implements OrderQuery<FoundPaymentStage> {
     public GetPaymentStage {
       DerivedIds.requireOrderId(orderId);
@@ -201,7 +201,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    */
   record FoundPaymentStage(ProviderStatus.Stage stage, boolean isBeingTaken) implements Answer {}
 
-  /** What has to happen to an order's reservation. Needs feature level 6. */
+  /** Asks whether an order's reservation must be released or taken again. Needs feature level 6. */
   record GetAdjustment(String orderId) implements OrderQuery<FoundAdjustment> {
     public GetAdjustment {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);
@@ -209,7 +209,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * What has to happen to an order's reservation (invariant 31).
+   * The change that an order's reservation needs, if any (invariant 31).
    *
    * @param adjustment null if it is right, or the order has none
    * @param isReady false while the order has to settle first
@@ -217,7 +217,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   record FoundAdjustment(AdjustReservation adjustment, boolean isReady) implements Answer {}
 
   /**
-   * An order of the customer, as a basket of today's menu.
+   * Converts one of the customer's earlier orders to a basket from the current menu.
    *
    * @param loggedIn as in {@link ListOrders}
    */
@@ -236,7 +236,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   record FoundBasket(ReorderBasket basket) implements Answer {}
 
   /**
-   * The quarters of an hour between two times for which a restaurant takes orders.
+   * Lists the 15-minute slots between two times for which a restaurant accepts orders.
    *
    * @param postcode where the food is delivered to; null if the customer collects it
    */

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Reads orders from one committed state: live ones from memory, and others from their rows. */
 public record OrderReader(CommittedState committed, Durability safety) {
-  /** How safely the shown data is stored. */
+  /** Says which updates have reached all replica managers, and on how many disks the returned data is stored. */
   public record Durability(VectorTimestamp settled, int durability) {
     public boolean isSettled(Dot dot) {
       return dot.origin().equals(MemberId.FORCED)

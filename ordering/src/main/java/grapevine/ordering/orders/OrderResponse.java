@@ -7,7 +7,7 @@ import grapevine.ordering.text.AllergyWords;
 import java.util.List;
 
 /**
- * An order as clients get it: with what a front end can tell without asking the cluster.
+ * An order as the API returns it, with extra fields that a front end computes without querying the cluster.
  *
  * @param number the short number that people call out
  * @param answerBy until when the restaurant must answer; null if it has answered
@@ -25,7 +25,7 @@ public record OrderResponse(
     boolean paid,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unpaidPence,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long owedPence) {
-  /** A page of a list. */
+  /** One page of orders, as the API returns it. */
   public record Page(List<?> items, String nextCursor) {}
 
   public static OrderResponse of(Order order, int durability) {

@@ -13,11 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Checks whether a restaurant takes an order for the time when the customer wants it. An order for
- * later is treated like one that is placed when the kitchen has to begin with it. So the restaurant
- * may be closed now.
- */
+/** Checks whether a restaurant accepts an order for the requested time. A scheduled order is checked as if it were placed when the kitchen must start on it, so the restaurant may be closed now. */
 public record OrderTimeCheck(Restaurant restaurant, OrderTiming timing, SlotCapacity quarters, long nowMillis) {
   private static final String WANTED_AT = "/wantedAt";
   private static final DateTimeFormatter LONDON_TIME =

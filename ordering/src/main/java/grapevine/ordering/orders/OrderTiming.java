@@ -6,8 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long an order takes, and when its customer wants it. The times are facts of the order, so
- * later changes of the restaurant do not matter.
+ * An order's preparation and travel times, and the time that its customer asked for. The order stores them, so later changes to the restaurant do not affect it.
  *
  * @param wantedAtMillis null, and then not written, for as soon as possible
  * @param dueAtMillis when the kitchen has to see the order. Lists of orders are sorted by it. Null,

@@ -18,11 +18,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The table of legal moves: who may change an order from which status to which. The front end
- * checks it before it makes an update. Applying an update never refuses (R6b), but joins {@link
- * #to()} into the status.
- */
+/** The table of allowed status transitions: which role may move an order from which status to which. The front end checks it before it creates an update. Applying an update never fails (R6b); it joins {@link #to()} into the status. */
 public enum OrderTransition {
   CUSTOMER_CANCELS(
       OrderCommandKind.CANCEL,

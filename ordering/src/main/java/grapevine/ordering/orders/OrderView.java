@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * What somebody sees of the customer's name, address, phone and notes, and of refunds. Only this
- * class decides that.
- */
+/** Determines which of the customer's name, address, phone, notes and refunds a viewer sees. No other class decides this. */
 public enum OrderView {
   /** For the customer and for operators. */
   ALL,

@@ -5,8 +5,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentMethod;
 
 /**
- * The customer of an unpaid order will pay at the door instead. It is a causal update, so it works
- * while the provider or the majority is away. It wins over a hold, which is then released.
+ * Switches an unpaid online order to payment at the door. It is a causal update, so it works while the payment provider or a majority of members is unavailable. It overrides a card authorization, which is then released.
  *
  * @param method null if nobody has said how
  */

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * What an order's rows say about its money. It does not depend on the sequence of the rows.
+ * The payment status of an order, computed from its rows. It does not depend on the order in which rows are added.
  *
  * @param isOnline whether the order was placed to be paid online
  * @param book null before its first decision

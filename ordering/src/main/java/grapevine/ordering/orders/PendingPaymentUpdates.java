@@ -11,7 +11,7 @@ import grapevine.ordering.state.WorkListEntry;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The online orders whose books have to be opened, or to follow what has become of them. */
+/** The outbox trigger for online orders whose payment record must be created, or updated to match the order's status. */
 public final class PendingPaymentUpdates implements OutboxTrigger {
   /**
    * While a member is silent, no order settles. A customer's money does not wait longer for that.

@@ -2,10 +2,7 @@ package grapevine.ordering.orders;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * A quarter of an hour, named by its first millisecond. Restaurants limit their orders by quarters.
- * London's clocks differ from UTC by whole hours, so a quarter is the same by both.
- */
+/** A 15-minute slot, identified by its first millisecond. Restaurants limit their orders per slot. London time differs from UTC by whole hours, so the slots are the same in both. */
 public final class QuarterHour {
   public static final long MILLIS = TimeUnit.MINUTES.toMillis(15);
 

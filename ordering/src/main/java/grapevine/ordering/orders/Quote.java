@@ -8,8 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a basket costs and every reason why it cannot be ordered; {@code orderable} is true exactly
- * when there is none.
+ * The price of a basket, and every reason why it cannot be ordered. {@code orderable} is true exactly when there is no such reason.
  *
  * @param arrival null, and then not written, while the restaurant takes no orders for that time,
  *     and at feature level 1

@@ -5,7 +5,7 @@ package grapevine.ordering.orders;
  * ({@code /lines/0/itemId}).
  */
 public record QuoteIssue(Code code, String pointer, String detail) {
-  /** Stable codes: clients switch on them, so they are only ever added to. */
+  /** The codes of quote issues. Clients depend on them, so codes are only ever added. */
   public enum Code {
     BASKET_EMPTY,
     ITEM_UNKNOWN,

@@ -9,8 +9,7 @@ import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
 
 /**
- * Forced: an owner or an operator gives money back. If there is enough left, this becomes an event
- * of the order.
+ * Forced update: an owner or an operator refunds money for an order. If enough can still be refunded, the refund becomes an event of the order.
  *
  * @param refundId the call id of this update
  * @param atDoorPence what the customer has paid at the door

@@ -6,8 +6,7 @@ import grapevine.ordering.Bounds;
 import java.util.List;
 
 /**
- * The kitchen takes dishes off an order because they have run out. If there are several, the
- * smallest quantity of each line counts, so their sequence does not matter.
+ * Removes sold-out dishes from an order. If an order has several such updates, the smallest quantity of each line wins, so their order does not matter.
  *
  * @param reason null, and then not written, if none was given
  * @param byOperator true if an operator corrects a completed order; else null, and not written

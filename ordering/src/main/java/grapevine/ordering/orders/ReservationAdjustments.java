@@ -12,10 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Finds orders that have to give back what they took, or to take it again (invariant 31). Used by
- * one thread.
- */
+/** Finds orders whose reservation must be released or taken again (invariant 31). Not thread-safe. */
 public final class ReservationAdjustments implements AutoCloseable {
   /** While a member is silent, the list grows, and a look at it must stay cheap. */
   private static final int ORDERS_AT_ONCE = 50;

@@ -9,10 +9,7 @@ import grapevine.ordering.vouchers.VoucherRules;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Takes the limited things that an order needs, and gives them back (invariant 31). Below feature
- * level 6 it writes only the facts that earlier releases write.
- */
+/** Reserves and releases the stock, voucher use and time slot that an order needs (invariant 31). Below feature level 6 it writes only the facts that earlier releases write. */
 final class ReservationRules {
 
   private final ForcedState state;

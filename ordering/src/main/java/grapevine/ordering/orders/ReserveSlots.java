@@ -7,10 +7,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
 import java.util.List;
 
-/**
- * Forced: counts orders that were placed while their restaurant had no limit for a quarter of an
- * hour. An order that is counted already is not counted again.
- */
+/** Forced update: counts orders against their time slots if they were placed while the restaurant had no slot limit. No order is counted twice. */
 public record ReserveSlots(String restaurantId, List<OrderSlot> places) implements ForcedOperation {
   public record OrderSlot(String orderId, long quarter) {
     public OrderSlot {

@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced: sets how many orders a restaurant takes for each quarter of an hour.
+ * Forced update: sets how many orders a restaurant takes for each quarter of an hour.
  *
  * @param perQuarter null for no limit
  */

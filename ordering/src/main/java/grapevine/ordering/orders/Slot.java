@@ -3,7 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
- * A quarter of an hour for which a restaurant takes orders.
+ * A 15-minute time slot for which a restaurant accepts orders.
  *
  * @param at its begin in RFC 3339
  * @param ordersLeft null, and then not written, if the restaurant has no limit

@@ -4,7 +4,7 @@ import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import java.util.Map;
 
 /**
- * How many orders a restaurant still takes for each quarter of an hour.
+ * The number of orders that a restaurant can still accept in each 15-minute slot.
  *
  * @param perQuarter null for no limit
  * @param taken the orders that were counted, by the day's number

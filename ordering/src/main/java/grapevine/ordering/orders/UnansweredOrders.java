@@ -21,7 +21,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds orders that no restaurant has answered, by the time they are due. Used by one thread. */
+/** Finds orders that their restaurant has neither accepted nor rejected, sorted by due time. Not thread-safe. */
 public record UnansweredOrders(CommittedStateSource states) implements AutoCloseable {
   /** It is part of the updates, so it must be the same at every replica manager. */
   public static final long ANSWER_MILLIS_MAX = OrderTiming.ANSWER_MILLIS_MAX;

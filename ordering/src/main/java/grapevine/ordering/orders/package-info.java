@@ -1,2 +1,2 @@
-/** From the basket to the door: prices, times, statuses, and what an order reserves. */
+/** Orders from basket to delivery: prices, times, statuses and reservations. */
 package grapevine.ordering.orders;

@@ -12,8 +12,7 @@ import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
- * A fact: something that the cluster has to do outside itself, and how far it is. It is performed
- * at least once. A member that was replaced may still be at it, so doing it twice must be harmless.
+ * A stored fact: an external call that the cluster must make, such as a webhook or a payment, and its progress. It is performed at least once. A member whose lease was taken over may still be performing it, so it must be idempotent.
  *
  * @param turn how often it was taken. Only the member that took it last can end it
  * @param failures how many tries have failed in a row

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the actions that a member runs, and says whether there is room for one more. */
+/** Counts the outbox actions that a member is running, and checks whether it may start one more. */
 final class ActionConcurrencyLimit {
   /**
    * A receiver gets another place only while so many times more are free than it has. So slow

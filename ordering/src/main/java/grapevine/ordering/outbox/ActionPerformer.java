@@ -2,9 +2,7 @@ package grapevine.ordering.outbox;
 
 import grapevine.ordering.state.CommittedStateSource;
 
-/**
- * Does the actions of one kind. It may wait for its receiver, and several threads call it at once.
- */
+/** Performs the outbox actions of one kind. It may block while it waits for the receiver, and several threads call it concurrently. */
 public interface ActionPerformer {
   /**
    * @param states any thread may use them; they show at least the state in which the action was

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How one try of an {@link Action} went.
+ * The result of one attempt to perform an {@link Action}.
  *
  * @param againAtMillis when the next try is due; 0 if there is none
  * @param note as in {@link Action}

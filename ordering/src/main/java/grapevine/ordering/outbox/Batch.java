@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Forced: several steps of one member's outbox, decided one after the other. A place in the forced
- * sequence costs much more than a step.
+ * Forced update: several steps of one member's outbox, decided one after the other. Steps are batched because a forced update costs much more than a step.
  *
  * @param steps forced operations that get no rows
  */

@@ -6,10 +6,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/**
- * Forced: a member says how its try went. If another member has taken the action over, this has no
- * effect. So what a try has learned is never replaced by what an earlier one has learned.
- */
+/** Forced update: a member reports the result of its attempt at an action. This has no effect if a different member has taken over the action, so an older attempt never overwrites the result of a newer one. */
 public record EndAction(String id, int turn, Attempt attempt, long atMillis)
     implements ForcedOperation {
 

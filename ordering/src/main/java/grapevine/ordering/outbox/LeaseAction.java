@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedState;
 import java.util.Optional;
 
 /**
- * Forced: a member takes an action, or takes it over.
+ * Forced update: gives a member the lease on an outbox action, either for the first time or as a takeover.
  *
  * @param turn the action's turn as the member saw it, so of two members one loses
  * @param untilMillis when another member may take it over

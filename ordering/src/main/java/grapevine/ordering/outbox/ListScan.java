@@ -9,11 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Reads a list of open work at a bounded cost, however long it is. Each look gets the newest
- * entries, so a backlog does not hide new work. If there are more, it also gets the next page of a
- * round through the whole list.
- */
+/** Reads a work list at a bounded cost, however long the list is. Each poll reads the newest entries, so a backlog does not hide new work. If there are more entries, it also reads the next page of a rolling scan through the whole list. */
 final class ListScan {
   static final int PAGE = 500;
   private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);

@@ -22,14 +22,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One member's part in all that the cluster does outside itself. It is a pure state machine, which
- * the simulator runs too. One thread owns it.
+ * Schedules one member's share of the cluster's external calls: payments, webhooks, e-mail and push messages. It is a state machine without I/O, so the simulator runs it too. One thread owns it.
  *
- * <p>In each look it picks the listed work whose turn is this member's, and proposes at most one
- * {@link Batch}: the ends of its tries, the steps of causes, its {@link SendCursors}, and its takes. It
- * performs an action that is a fact only when the decision says that it has won the take. Webhooks
- * and messages may be sent first and saved later. It keeps nothing over a restart, because the
- * facts say what is open.
+ * <p>On each poll it picks the work that is due for this member, and proposes at most one {@link Batch} with the results of its attempts, the steps of triggers, its {@link SendCursors} and its lease requests. It performs a stored action only after it has won the lease. Webhooks and notifications may be sent first and recorded later. It keeps no state across a restart, because the stored facts record the pending work.
  */
 public final class Outbox {
   private final MemberId me;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** What an {@link Outbox} is told. Times are those of the member's clock. */
+/** An event that the host passes to an {@link Outbox}. Times come from the member's clock. */
 public sealed interface OutboxInput {
   /**
-   * Begins a look. The lists may be incomplete, and the oldest entries come first.
+   * Starts a poll with the entries of the work lists. The lists may be incomplete, and the oldest entries come first.
    *
    * @param there the active members that were heard recently, including this one
    * @param isOnTwoDisks whether that holds for every record that this member has executed
@@ -39,9 +39,9 @@ public sealed interface OutboxInput {
   /** A batch was decided, and the member's committed state shows that. */
   record Decided(long nowMillis, CallId batch, ForcedResult result) implements OutboxInput {}
 
-  /** A batch was refused, or no answer has come. The next look proposes it again. */
+  /** A batch was refused or got no answer. The next poll proposes it again. */
   record Undecided(CallId batch) implements OutboxInput {}
 
-  /** Answers {@link OutboxEffect.Perform}. A later look proposes the end. */
+  /** Answers {@link OutboxEffect.Perform}. A later poll proposes the attempt's result. */
   record Performed(long nowMillis, Action action, Attempt attempt) implements OutboxInput {}
 }

@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The part of an {@link Outbox} that remembers what this member has sent about orders, until that
- * is saved. If it is lost, the orders are still listed, and their events are sent again.
- */
+/** The part of an {@link Outbox} that remembers which order events this member has sent, until that is saved. If this memory is lost, the orders are still in their work list, and their events are sent again. */
 final class SendCursors {
   private static final int ORDERS_MAX = 4_096;
 

@@ -12,12 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/**
- * The part of an {@link Outbox} that picks the listed entries whose turn is this member's. The
- * first member by name takes all work, and the others take what it has left for too long. Sharing
- * the work would make three small batches of each large one, and every process would have to load
- * and compile the code of all performers.
- */
+/** The part of an {@link Outbox} that picks the work list entries that this member should handle. The first member in name order takes all work, and the others take over entries that have waited too long. Sharing the work would split each large batch into three small ones, and every process would have to load and compile the code of all performers. */
 final class WorkSelector {
   /** So many entries of each cause are read in one look. */
   static final int OF_CAUSE_MAX = 128;

@@ -1,2 +1,2 @@
-/** What the cluster does outside itself, such as calls of a provider: who does it, and when. */
+/** Schedules the cluster's external calls, such as those to a payment provider: which member makes each call, and when. */
 package grapevine.ordering.outbox;

@@ -3,8 +3,7 @@ package grapevine.ordering.payments;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a customer is asked to pay online. It never changes, because the provider refuses a repeated
- * call with other parameters.
+ * The parameters of a customer's online payment. They never change, because the payment provider rejects a retry with different parameters.
  *
  * @param account the restaurant's account at the provider; empty for the cluster's own
  * @param title what the provider's page calls the order

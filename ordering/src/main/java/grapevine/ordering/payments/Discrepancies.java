@@ -3,10 +3,7 @@ package grapevine.ordering.payments;
 import grapevine.ordering.payments.PaymentIssue.Kind;
 import java.util.Optional;
 
-/**
- * Compares one line of the provider's lists with the book. The book is read after the list, so a
- * line that is behind it is no difference.
- */
+/** Compares one entry in the payment provider's lists with our payment record. The record is read after the list, so an entry that is merely older than the record is not a discrepancy. */
 final class Discrepancies {
   private Discrepancies() {}
 

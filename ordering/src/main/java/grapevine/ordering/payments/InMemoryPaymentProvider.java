@@ -11,11 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/**
- * A strict model of a provider, for the simulator and for tests. It follows Stripe's rules for
- * holds, refunds and keys of idempotency. It never saves its caller from a mistake: with a new key,
- * it opens a second page or makes a second refund. Any thread may use it.
- */
+/** A strict fake payment provider for the simulator and for tests. It follows Stripe's rules for authorizations, refunds and idempotency keys. It does not hide the caller's mistakes: with a new key, it opens a second checkout page or makes a second refund. Thread-safe. */
 public final class InMemoryPaymentProvider implements PaymentProvider {
 
   private final LongSupplier nowMillis;
@@ -25,7 +21,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   private Consumer<String> changes = orderId -> {};
   private Fault fault = Fault.NONE;
 
-  /** One page, and what has become of its money. */
+  /** One checkout page and the state of its payment. */
   public record Entry(Checkout checkout, ProviderStatus statement, long openedAtMillis) {
     private ProviderListPage.Line line(Refunded refund) {
       long pence = statement.stage() == Stage.HELD ? checkout.pence() : statement.takenPence();
@@ -34,7 +30,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     }
   }
 
-  /** What goes wrong with a write. */
+  /** A failure to inject into a write call. */
   public enum Fault {
     NONE,
     /** Nothing is done, and the key keeps an error. */

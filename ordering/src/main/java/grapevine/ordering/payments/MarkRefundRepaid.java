@@ -6,7 +6,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced: the restaurant has given back by itself what a failed refund left owing. */
+/** Forced update: records that the restaurant has paid the customer directly after a refund failed. */
 public record MarkRefundRepaid(String orderId, String refundId) implements ForcedOperation {
   public MarkRefundRepaid {
     DerivedIds.requireOrderId(orderId);

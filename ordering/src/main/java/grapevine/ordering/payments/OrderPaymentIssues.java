@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A fact: the {@link PaymentIssue}s of one order. It is listed while one of them needs a person.
+ * A stored fact: the {@link PaymentIssue}s of one order. It stays in a work list while any of them needs manual attention.
  *
  * @param restaurantId null if the book does not know the order
  * @param sinceMillis since when it has been listed

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Something about an order's money that people should know. It holds nothing of the customer.
+ * A problem with an order's payment that people should know about. It contains no customer data.
  *
  * @param about the id of the refund or payment, or the state of the dispute; else null
  * @param words what the provider has said; null if nothing
@@ -19,7 +19,7 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
   /** The provider's words for a dispute that has cost the restaurant nothing. */
   private static final Set<String> OVER = Set.of("won", "warning_closed", "prevented");
 
-  /** Who finds a case. */
+  /** The part of the system that detects a payment issue. */
   enum Source {
     BOOK,
     PERFORMER,

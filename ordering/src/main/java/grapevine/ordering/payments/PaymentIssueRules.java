@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Keeps the list of money that needs a person. */
+/** Maintains the list of payment issues that need manual attention. */
 record PaymentIssueRules(ForcedState state) {
   /** Most books never have a case, and cost nothing here. */
   void follow(Optional<Payment> before, Payment paymentRecord, long atMillis) {

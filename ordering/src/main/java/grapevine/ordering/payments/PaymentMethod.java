@@ -1,8 +1,6 @@
 package grapevine.ordering.payments;
 
-/**
- * How a customer pays. An order without one is paid at the door, in a way that nobody has stated.
- */
+/** How a customer pays. An order without a payment method is paid at the door, by an unspecified method. */
 public enum PaymentMethod {
   CASH,
   CARD_AT_DOOR,

@@ -7,11 +7,7 @@ import grapevine.ordering.outbox.ActionPerformer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Makes the provider do what the book of an order says, and reports what the provider says. It
- * always reads before it writes, because the provider forgets keys after a day, and a restored book
- * has forgotten what was done.
- */
+/** Calls the payment provider to carry out what an order's payment record requires, and reports the provider's status. It always reads before it writes, because the provider forgets idempotency keys after a day, and a record restored from a backup may lack earlier calls. */
 public record PaymentPerformer(PaymentProvider provider) implements ActionPerformer {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
@@ -38,7 +34,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     return new PaymentAttempt(provider, book, action, nowMillis).make();
   }
 
-  /** One try. It keeps the provider's last word, so that a failure halfway loses nothing. */
+  /** One attempt to update a payment. It keeps the provider's latest status, so a failure halfway loses nothing. */
   private static final class PaymentAttempt {
     private final PaymentProvider provider;
     private final Payment book;

@@ -1,11 +1,8 @@
 package grapevine.ordering.payments;
 
-/**
- * Who moves the money: Stripe, or the simulator's model. Any thread may call it. A call that writes
- * has a key of idempotency, and returns the statement after the write.
- */
+/** The service that processes payments: Stripe, or the simulator's fake. Thread-safe. Each write call takes an idempotency key, and returns the payment's status after the write. */
 public interface PaymentProvider {
-  /** The call has failed. Its message is for people, and holds no secret. */
+  /** A call to the payment provider has failed. The message may be shown to users, and contains no secret. */
   final class Failure extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The decisions about money. Each one that leaves work for the provider also wants its action. */
+/** Decides the forced updates about payments. Each update that requires a call to the payment provider also queues an outbox action for it. */
 public record PaymentRules(ForcedState state) {
   /** Of one payment. It bounds what people ask for; automatic refunds are always made. */
   public static final int REFUNDS_MAX = 20;

@@ -3,7 +3,7 @@ package grapevine.ordering.payments;
 import java.util.List;
 
 /**
- * What the provider says about one checkout.
+ * The status of one checkout, as the payment provider reports it.
  *
  * @param url the provider's page, while the customer can pay there; else null
  * @param paymentId null until the customer has tried to pay

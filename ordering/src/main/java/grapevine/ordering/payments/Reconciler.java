@@ -21,10 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Compares the book with an account at the provider, both ways, one page a try. It moves no money.
- * What asking can mend, it leaves to the payment's own action. The rest becomes {@link PaymentIssue}s.
- */
+/** Reconciles the payment ledger with an account at the payment provider, in both directions, one page per attempt. It moves no money. If refreshing a payment can fix a discrepancy, it leaves that to the payment's own action. Other discrepancies become {@link PaymentIssue}s. */
 public record Reconciler(PaymentProvider provider) implements ActionPerformer {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;

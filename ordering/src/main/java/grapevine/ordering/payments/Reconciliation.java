@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A fact: how our book compares with one account at the provider.
+ * A stored fact: the progress and result of comparing the payment ledger with one account at the payment provider.
  *
  * @param account as in {@link Checkout}
  * @param last the last run that has ended; null before the first
@@ -72,7 +72,7 @@ public record Reconciliation(String account, Report last, Run running) implement
     }
   }
 
-  /** The parts of a run, in their sequence. */
+  /** The phases of a reconciliation run, in order. */
   public enum Part {
     PAYMENTS,
     REFUNDS,

@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedState;
 import java.util.List;
 
 /**
- * Forced: what a try has learned from the provider.
+ * Forced update: stores the payment status that an attempt has read from the payment provider.
  *
  * @param statement null if the provider has said nothing
  * @param refused the ids of refunds that the provider will not make

@@ -5,7 +5,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced: how far a try has brought the comparison of an account. */
+/** Forced update: stores the progress that an attempt has made in reconciling an account. */
 public record RecordReconciliation(Reconciliation comparison) implements ForcedOperation {
   public RecordReconciliation {
     Bounds.present("comparison", comparison);

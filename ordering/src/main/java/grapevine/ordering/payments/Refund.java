@@ -3,7 +3,7 @@ package grapevine.ordering.payments;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
- * Money that goes back to a customer.
+ * A refund to a customer.
  *
  * @param id unique in its payment
  * @param reason null if the refund was made at the provider

@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced: somebody has dealt with a {@link PaymentIssue}.
+ * Forced update: marks a {@link PaymentIssue} as resolved.
  *
  * @param restaurantId the restaurant whose cases that person may tick off; null for all
  */

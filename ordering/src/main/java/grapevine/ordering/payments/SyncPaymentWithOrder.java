@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced: the book of an online order is opened, or follows what has become of the order.
+ * Forced update: creates the payment record of an online order, or updates it to match the order's status.
  *
  * @param before what the book had followed when this was made; null if there was no book. So a
  *     member that lags behind changes nothing

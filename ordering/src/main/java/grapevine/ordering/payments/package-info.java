@@ -1,2 +1,2 @@
-/** The book of money: what is held, taken, released and refunded for each order. */
+/** The payment ledger: the amounts authorized, captured, released and refunded for each order. */
 package grapevine.ordering.payments;

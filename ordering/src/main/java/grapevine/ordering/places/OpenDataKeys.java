@@ -9,11 +9,7 @@ import grapevine.ordering.OperationKind;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The keys of requests to providers and their answers (see {@link IndexEntry}). The subject of an
- * answer is its register, which lists the newest answer by (lamport, call id) first. All requests
- * have the same audience, and are sorted by time. Disks depend on it: it must never change.
- */
+/** The index keys of requests to open data providers and of their answers (see {@link IndexEntry}). An answer's subject key identifies its last-write-wins register. All requests share one audience key, and are sorted by time. The keys are stored on disk, so they must never change. */
 public final class OpenDataKeys {
   public static final long WANTS = IndexKeys.of("provider-wants");
 

@@ -4,7 +4,7 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationKind;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code places}. */
 public final class OpenDataOperations {
   public static final List<OperationType> TYPES =
       List.of(

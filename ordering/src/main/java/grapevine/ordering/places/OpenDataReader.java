@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads the answers of providers from one committed state. */
+/** Reads the stored answers of open data providers from one committed state. */
 public record OpenDataReader(CommittedState committed) {
   /** The most postcodes of one area that are read, to make suggestions. */
   private static final int LISTED = 500;

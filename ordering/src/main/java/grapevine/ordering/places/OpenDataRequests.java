@@ -20,10 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads the requests to providers, and the answers that the cluster has already. Each call reads
- * the newest committed state. Used by one thread.
- */
+/** Reads the requests to providers, and the answers that the cluster has already. Each call reads the newest committed state. Not thread-safe. */
 public record OpenDataRequests(CommittedStateSource states) implements AutoCloseable {
   /** The most requests of each kind that are read at the start. */
   private static final int LOOKED_AT = 500;

@@ -15,11 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/**
- * A request to providers of open data, or an answer from them. Both are replicated like other
- * updates. So the cluster asks only once, and all replica managers show the same. If there are
- * several answers about the same place, the newest by (lamport, call id) counts.
- */
+/** A request to providers of open data, or an answer from them. Both are replicated like other updates. So the cluster asks only once, and all replica managers show the same. If there are several answers about the same place, the newest by (Lamport timestamp, call id) wins. */
 public sealed interface OpenDataUpdate extends Operation {
   /** Derived from the content. So if several processes make the same fact, it is one update. */
   default Hash128 callId() {
@@ -180,7 +176,7 @@ public sealed interface OpenDataUpdate extends Operation {
     }
   }
 
-  /** The agency was asked about a tile. The ratings are in the facts of the restaurants. */
+  /** Records that the Food Standards Agency was asked about a map tile. The ratings are stored with the restaurants. */
   record RatingsLoaded(Tile tile, long fetchedAtMillis) implements OpenDataUpdate {
     public static final OperationKind KIND = new OperationKind(37, "ratings_loaded");
     static final OperationType TYPE =
@@ -285,7 +281,7 @@ public sealed interface OpenDataUpdate extends Operation {
     }
   }
 
-  /** The provider was asked too often. No member of the cluster asks it again before this time. */
+  /** An open data provider has rate-limited the cluster. No member calls it again before this time. */
   record ProviderRateLimited(String provider, long untilMillis) implements OpenDataUpdate {
     public static final OperationKind KIND = new OperationKind(35, "provider_silenced");
     static final OperationType TYPE =

@@ -5,7 +5,7 @@ import grapevine.ordering.Rfc3339;
 import java.util.List;
 
 /**
- * Where a postcode is taken to be.
+ * The best known position of a postcode, with its source and accuracy.
  *
  * @param isExact false if only the position of the outcode is known
  * @param fetchedAtMillis null for a built-in position

@@ -35,8 +35,7 @@ public sealed interface PlaceQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * An answer from the data that is known now. Providers could be asked for better data, because
-   * this replica manager uses them.
+   * Wraps an answer that was computed from the data known so far, and lists the requests to open data providers that could improve it.
    *
    * @param answer any other answer
    * @param wants the requests to providers, which the front end sends as updates

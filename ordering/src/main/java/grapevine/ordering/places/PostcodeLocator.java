@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record PostcodeLocator(BuiltInPostcodes catalogue) {
   /**
-   * What is known now.
+   * The currently known position of a postcode, and whether to ask a provider for a better one.
    *
    * @param isWanted whether a provider should be asked
    * @param isDenied whether the provider says that there is no such postcode

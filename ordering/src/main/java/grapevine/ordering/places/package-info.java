@@ -1,2 +1,2 @@
-/** Postcodes, the map, and what providers of open data have said. */
+/** Postcodes, map tiles, and the data fetched from open data providers. */
 package grapevine.ordering.places;

@@ -5,7 +5,7 @@ import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.notifications.UnannouncedOrders;
 import java.util.List;
 
-/** The causes of all features. The outbox of each member works through them. */
+/** Lists the outbox triggers of all features. Each member's outbox polls them for work. */
 public final class OutboxTriggers {
   public static final List<OutboxTrigger> ALL = List.of(new PendingPaymentUpdates(), new UnannouncedOrders());
 

@@ -26,10 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * All built-in postcodes, restaurants and vouchers. They are in memory and never change, so any
- * thread may read them.
- */
+/** All built-in postcodes, and the demo's restaurants and vouchers. The catalogue is computed from two files in the jar, so it is the same at every replica manager and is not replicated. It does not include owners' edits. Immutable and thread-safe. */
 public final class Catalogue implements BuiltInPostcodes, BuiltInVouchers {
   private final Map<Postcode, Position> postcodes = new TreeMap<>();
   private final Map<Postcode, String> addresses = new TreeMap<>();

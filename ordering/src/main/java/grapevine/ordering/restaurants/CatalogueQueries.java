@@ -7,10 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Answers that need the whole catalogue. They depend only on the catalogue and the arguments: the
- * time, the limits and the owners' changes are passed in. Safe for any number of threads.
- */
+/** Answers restaurant searches from the catalogue. Results depend only on the catalogue and the arguments: the time and the owners' edits are passed in. Thread-safe. */
 public record CatalogueQueries(Catalogue catalogue) {
   private static final class BuiltIn {
     private static final CatalogueQueries CATALOGUE = new CatalogueQueries(Catalogue.load());
@@ -56,7 +53,7 @@ public record CatalogueQueries(Catalogue catalogue) {
   }
 
   /**
-   * What a list shows besides the restaurants.
+   * The data attributions and the staleness flag that accompany a list of restaurants.
    *
    * @param isDegraded whether live data was wanted, but is missing or stale
    */

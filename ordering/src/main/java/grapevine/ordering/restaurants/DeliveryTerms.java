@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The minimum order, the delivery radius, and the fee by the value of the basket and by distance.
- * The bands are sorted by amount and the zones by distance, the lowest first. A distance that is
- * not known is null, and in no zone: nobody pays for a way that nobody has measured.
+ * A restaurant's minimum order, delivery radius, and delivery fee by basket value and distance. Bands are sorted by amount and zones by distance, lowest first. An unknown distance is null and falls in no zone, so customers never pay a surcharge for a distance that was not measured.
  *
  * @param zones empty, and not written, if the distance does not matter
  */
@@ -22,10 +20,10 @@ public record DeliveryTerms(
     zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
   }
 
-  /** From this basket value on, delivery costs this much. */
+  /** The delivery fee for baskets of at least this value. */
   public record Band(long minimumAmountPence, long feePence) {}
 
-  /** From this distance on, delivery costs so much more, and the minimum order is another. */
+  /** The delivery surcharge and the minimum order that apply from this distance on. */
   public record Zone(int fromMetres, long extraFeePence, long minimumOrderPence) {}
 
   /**

@@ -17,11 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Makes the restaurants: one of each cuisine for each known postcode. Their places, terms and
- * speeds look random, but come from a hash of the restaurant's id. So they are the same at every
- * replica manager, and never change.
- */
+/** Generates the demo restaurants: one of each cuisine for each known postcode. Their positions, delivery terms and preparation times look random, but come from a hash of the restaurant's id. So they are the same at every replica manager, and never change. */
 final class DemoRestaurantGenerator {
   /**
    * The cuisine whose restaurants never close and deliver far, so that a demo also works at night.

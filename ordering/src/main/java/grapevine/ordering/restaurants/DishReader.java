@@ -22,11 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
-/**
- * Reads the dishes of one restaurant from one committed state. A menu that was saved as a whole
- * replaces the built-in one. Dishes that were added one by one follow it. Of each dish the newest
- * edit counts, by whichever way it was made.
- */
+/** Reads the dishes of one restaurant from one committed state. A menu that was saved as a whole replaces the built-in one, and individually added dishes follow it. For each dish, the newest edit wins, whether it saved the dish or the whole menu. */
 record DishReader(CommittedState committed, LastWriteRegisters registers, String restaurantId) {
   private static final int ALL_ROWS = 1_000;
 
@@ -118,7 +114,7 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
     return isNewest ? dish.editedTo(edit.get().value().dish()) : dish;
   }
 
-  /** The edits of one kind, read at once for all dishes, because a menu can have a thousand. */
+  /** The edits of one kind for all dishes. They are read in one query, because a menu can have a thousand dishes. */
   private final class Edits<T extends RestaurantEdit> {
     private final Class<T> type;
     private final OperationKind kind;

@@ -5,7 +5,7 @@ import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import java.util.concurrent.TimeUnit;
 
-/** Who is offered a restaurant's deliveries. Its own drivers always are. */
+/** Determines which couriers are offered a restaurant's deliveries. The restaurant's own drivers always are. */
 public enum DriverPolicy {
   /** All approved couriers, at once. */
   PUBLIC,

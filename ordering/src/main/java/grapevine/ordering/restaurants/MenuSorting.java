@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The order of a menu's headings and dishes, and how it stays when only some of them change. */
+/** Sorts a menu's headings and dishes, and preserves their order when only some of them change. */
 public final class MenuSorting {
   private MenuSorting() {}
 

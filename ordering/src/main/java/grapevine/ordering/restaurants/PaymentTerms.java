@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a restaurant can be paid. Needs feature level 6.
+ * The payment methods that a restaurant accepts. Needs feature level 6.
  *
  * @param methods those that it has stated; empty if it has not
  * @param account as in {@link Checkout}; null if it has none

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a restaurant is run: the built-in data with the owner's changes.
+ * A restaurant's settings as its staff see them: the built-in data with the owner's edits.
  *
  * @param dishes the built-in ones in the catalogue's order, then those added, the oldest first
  * @param added how many dishes the owner has added

@@ -15,20 +15,12 @@ import grapevine.ordering.OperationKind;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An edit of a restaurant's menu, hours or terms. Each kind of edit has its own register, for one
- * dish or for the whole restaurant. If a register is edited several times, the newest edit by
- * (lamport, call id) counts. So concurrent edits of different registers all count. An edit of a
- * dish that does not exist has no effect.
- */
+/** An edit of a restaurant's menu, hours or terms. Each kind of edit writes its own last-write-wins register, for one dish or for the whole restaurant: the newest edit by (Lamport timestamp, call id) wins. So concurrent edits of different registers all take effect. An edit of a dish that does not exist has no effect. */
 public sealed interface RestaurantEdit extends Operation {
 
   String restaurantId();
 
-  /**
-   * Opens a restaurant, or changes what it says of itself. A restaurant whose id {@link
-   * DerivedIds#restaurantId} has made exists from its first profile on.
-   */
+  /** Creates a restaurant, or changes its profile. A restaurant with an id from {@link DerivedIds#restaurantId} exists once it has a profile. */
   record SetProfile(String restaurantId, RestaurantProfile profile, long atMillis)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(27, "profile");
@@ -48,7 +40,7 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** Takes a restaurant off the lists, or puts it back. While it is off, it takes no orders. */
+  /** Hides a restaurant from search results, or shows it again. A hidden restaurant accepts no orders. */
   record SetListed(String restaurantId, boolean listed, long atMillis) implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(28, "listed");
     static final OperationType TYPE =
@@ -60,11 +52,7 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /**
-   * Replaces the whole menu, in this order. It contains every dish that was there, also those that
-   * are off the menu. A newer {@link EditDish} still counts for its dish, and so does a dish that
-   * somebody else added at the same time.
-   */
+  /** Replaces the whole menu, in the given order. It contains all existing dishes, including hidden ones. A newer {@link EditDish} still applies to its dish, and a dish that was added concurrently is kept. */
   record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis) implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(29, "menu");
     static final OperationType TYPE =
@@ -85,7 +73,7 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** The dish's id is derived from the call id, so a retry adds the same dish. */
+  /** Adds a dish to the menu. The dish's id is derived from the call id, so a retry adds the same dish. */
   record AddDish(String restaurantId, String itemId, DishDetails dish, long atMillis)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(20, "dish_added");
@@ -183,7 +171,7 @@ public sealed interface RestaurantEdit extends Operation {
   }
 
   /**
-   * Until this time the restaurant takes no orders, even during its opening hours.
+   * Pauses a restaurant: until this time it accepts no orders, even during its opening hours.
    *
    * @param untilMillis null to end the pause
    */
@@ -251,7 +239,7 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** States how customers can pay. One way is at the door, for when the provider is away. */
+  /** Sets the payment methods that a restaurant accepts. At least one is a payment at the door, as a fallback for when the payment provider is unavailable. */
   record SetPaymentMethods(String restaurantId, List<PaymentMethod> methods, long atMillis)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(41, "payment_methods");

@@ -9,12 +9,7 @@ import grapevine.ordering.OperationKind;
 import java.util.Optional;
 import java.util.function.ToLongBiFunction;
 
-/**
- * The keys of the edits of restaurants (see {@link IndexEntry}). The subject is the register that
- * is edited, such as a dish, and lists the newest edit by (lamport, call id) first. The audience is
- * the restaurant. Favourites are registers too, but their audience is the customer. Disks depend on
- * it: it must never change.
- */
+/** The index keys of restaurant edits (see {@link IndexEntry}). The subject key identifies the last-write-wins register that is edited, such as a dish. The audience key identifies the restaurant. Favourites are registers too, but their audience is the customer. The keys are stored on disk, so they must never change. */
 public final class RestaurantKeys {
 
   private RestaurantKeys() {}

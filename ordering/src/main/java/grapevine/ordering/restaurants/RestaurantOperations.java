@@ -3,7 +3,7 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** The operations of this feature. */
+/** Lists the operation types of the package {@code restaurants}. */
 public final class RestaurantOperations {
   public static final List<OperationType> TYPES =
       List.of(

@@ -7,7 +7,7 @@ import grapevine.ordering.places.DemoTown;
 import java.util.List;
 
 /**
- * One page of restaurants; {@code nextCursor} is null on the last.
+ * One page of restaurants; {@code nextCursor} is null on the last page.
  *
  * @param degraded whether live data was wanted, but is missing or stale. Then the list can be
  *     incomplete

@@ -9,7 +9,7 @@ import grapevine.ordering.places.Postcode;
 import java.util.List;
 
 /**
- * What a restaurant says of itself, and where it delivers.
+ * A restaurant's own description of itself, and its delivery area.
  *
  * @param description null if there is none, like address, phone and postcode
  * @param phone as its owner writes it

@@ -11,7 +11,7 @@ import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 
-/** Queries about restaurants as their owners run them now, and their answers. */
+/** Queries about restaurants with their owners' edits, and their answers. */
 public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
 
   /**
@@ -65,7 +65,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
 
   record FoundMenu(Menu menu) implements Answer {}
 
-  /** How a restaurant is run, for its owner and for operators. */
+  /** Reads a restaurant's configuration, for its owner and for operators. */
   record GetKitchen(String restaurantId, Viewer viewer) implements RestaurantQuery<FoundKitchen> {
     public GetKitchen {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
@@ -76,7 +76,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
   record FoundKitchen(RestaurantConfiguration kitchen) implements Answer {}
 
   /**
-   * All favourites of a customer, the newest first. They are few, so there are no pages.
+   * All favourites of a customer, newest first. They are few, so there are no pages.
    *
    * @param loggedIn true to include the changes made with a login; else null, and not written
    */
@@ -89,7 +89,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** Needs feature level 6. */
+  /** Reads a restaurant's VAT settings. Needs feature level 6. */
   record GetVat(String restaurantId) implements RestaurantQuery<FoundVat> {
     public GetVat {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
@@ -98,7 +98,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
 
   record FoundVat(Vat vat) implements Answer {}
 
-  /** How many portions are left of these dishes. Without ids: of all dishes that are limited. */
+  /** Reads how many portions of these dishes are left. Without ids, it reads all dishes with limited stock. */
   record GetStock(String restaurantId, List<String> itemIds)
       implements RestaurantQuery<FoundStock> {
     public GetStock {
@@ -116,7 +116,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
   /** {@code portions} is null if the dish is not limited. */
   record StockLevel(String itemId, Integer portions) {}
 
-  /** Needs feature level 6. */
+  /** Reads a restaurant's driver policy. Needs feature level 6. */
   record GetDrivers(String restaurantId) implements RestaurantQuery<FoundDrivers> {
     public GetDrivers {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

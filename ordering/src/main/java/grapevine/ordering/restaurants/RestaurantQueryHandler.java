@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers queries about restaurants, as their owners run them now, from one committed state. */
+/** Answers queries about restaurants with their owners' edits, from one committed state. */
 public record RestaurantQueryHandler(
     RestaurantReader kitchens,
     ReviewReader reviews,

@@ -17,10 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads restaurants from one committed state, as their owners run them now: the built-in data with
- * the owners' changes. For a real restaurant, data from providers replaces the built-in data.
- */
+/** Reads restaurants from one committed state in their current form: the built-in data with the owners' changes. For a real restaurant, data from providers replaces the built-in data. */
 public final class RestaurantReader {
   private final CommittedState committed;
   private final RestaurantCaches caches;

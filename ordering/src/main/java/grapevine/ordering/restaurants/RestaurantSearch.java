@@ -21,12 +21,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-/**
- * Lists the restaurants that deliver to a postcode, page by page; those that are open come first. A
- * cursor contains a fingerprint of the search, the time of the first page and the id of the last
- * restaurant shown. All pages are sorted for the first one's time, so none is missing or repeated
- * if some open or close in between.
- */
+/** Lists the restaurants that deliver to a postcode, page by page, with open restaurants first. A cursor contains a fingerprint of the search, the time of the first page and the id of the last restaurant shown. All pages are sorted as of that time, so no restaurant is skipped or repeated if some open or close in between. */
 public record RestaurantSearch(Catalogue catalogue) {
   private static final String OWN = "own";
 
@@ -89,7 +84,7 @@ public record RestaurantSearch(Catalogue catalogue) {
     }
   }
 
-  /** Opening hours are slow to evaluate, so only those up to the end of the page are looked at. */
+  /** Returns open restaurants before closed ones. Opening hours are slow to evaluate, so it checks only as many restaurants as the page needs. */
   private record OpenFirst(Queue<Found> sorted, Queue<Found> closed, long atMillis) {
     /** Null after the last one. */
     Found poll() {
@@ -188,7 +183,7 @@ public record RestaurantSearch(Catalogue catalogue) {
     }
   }
 
-  /** What somebody searches for, prepared once for all restaurants. Null is for anything. */
+  /** The search filters, prepared once for all restaurants. A null filter matches everything. */
   private record Criteria(String cuisine, List<Interpretation> readings, Long openAtMillis) {
     boolean matches(RestaurantSearchEntry card) {
       return (cuisine == null || card.kinds().contains(cuisine))

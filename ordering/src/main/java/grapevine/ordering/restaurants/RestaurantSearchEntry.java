@@ -8,8 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What lists and searches need of a restaurant. Of its dishes only the words are kept, so that the
- * cards of a whole city fit into memory.
+ * The data about a restaurant that lists and searches need. It keeps only the words of the dishes, so that the entries of a whole city fit in memory.
  *
  * @param restaurant without its dishes
  * @param hasMenu whether there is anything to eat: a place from the map can be without a menu

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Order of a list of restaurants; ties always end at the id, so that pages do not overlap. */
+/** The sort order of a list of restaurants. Ties are broken by id, so that pages do not overlap. */
 public enum RestaurantSort {
   DISTANCE,
   RATING,

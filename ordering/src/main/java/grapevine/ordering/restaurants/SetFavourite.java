@@ -11,8 +11,7 @@ import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /**
- * Marks or unmarks a customer's favourite restaurant. If there are several, the newest by (lamport,
- * call id) counts.
+ * Marks or unmarks a customer's favourite restaurant. If there are several, the newest by (Lamport timestamp, call id) wins.
  *
  * @param byAccount true if the customer was logged in. Then the guest id from which the account was
  *     made does not show the change. Else null, and not written

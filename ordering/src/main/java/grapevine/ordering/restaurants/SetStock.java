@@ -9,7 +9,7 @@ import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.restaurants.StockFacts.StocktakeFact;
 
 /**
- * Forced: sets how many portions of a dish are left.
+ * Forced update: sets how many portions of a dish are left.
  *
  * @param portions null for no limit
  */

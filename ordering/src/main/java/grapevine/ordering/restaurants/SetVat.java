@@ -6,7 +6,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationKind;
 
-/** Replaces all that a restaurant states about VAT. Of concurrent updates, the newest counts. */
+/** Replaces all of a restaurant's VAT settings. Of concurrent updates, the newest wins. */
 public record SetVat(String restaurantId, Vat vat, long atMillis) implements Operation {
   public static final OperationKind KIND = new OperationKind(57, "vat");
   static final OperationType TYPE =

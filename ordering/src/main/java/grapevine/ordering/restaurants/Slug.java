@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Makes ids that people can read out of names: "Crème brûlée" is cr-me-br-l-e. */
+/** Converts names to readable ids: "Crème brûlée" becomes cr-me-br-l-e. */
 public final class Slug {
   private static final int CHARS_MAX = 80;
 

@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The forced facts about limited dishes, and their keys. They are on disks, so they must never
- * change.
- */
+/** The stored facts about limited dishes, and their keys. They are stored on disk, so they must never change. */
 public final class StockFacts {
 
   private StockFacts() {}

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * VAT as a restaurant states it. It is kept apart from the dishes, so that no edit or import of the
- * menu can lose a rate. Whatever is null or missing has not been stated, and is never guessed.
+ * A restaurant's VAT settings. They are stored separately from the dishes, so that no menu edit or import can lose a rate. A null or missing value has not been stated, and is never guessed.
  *
  * @param number such as GB123456789; null if the restaurant is not registered
  * @param name the seller's name, if it is not the restaurant's

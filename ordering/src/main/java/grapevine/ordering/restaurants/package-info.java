@@ -1,5 +1,2 @@
-/**
- * Restaurants as their owners run them: profile, menu, stock, hours and terms. Also the search and
- * favourites.
- */
+/** Restaurants with their profiles, menus, stock, hours and terms; the search; favourites; and the built-in demo catalogue. */
 package grapevine.ordering.restaurants;

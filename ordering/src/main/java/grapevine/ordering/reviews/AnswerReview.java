@@ -9,8 +9,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
 
 /**
- * What the restaurant says to the review of an order. The newest by (lamport, call id) counts. It
- * stays when the customer changes the review.
+ * Sets the restaurant's reply to the review of an order. The newest by (Lamport timestamp, call id) wins. The reply stays when the customer changes the review.
  *
  * @param reviewId the version of the review that it answers
  * @param text null to take the answer back

@@ -1,7 +1,7 @@
 package grapevine.ordering.reviews;
 
 /**
- * What a restaurant's customers say of it.
+ * A restaurant's rating, computed from its customers' reviews.
  *
  * @param average null while there are no reviews
  */

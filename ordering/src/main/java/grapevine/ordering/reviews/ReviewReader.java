@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/**
- * Reads reviews from one committed state. If an order has several reviews, the newest by (lamport,
- * call id) counts. The index lists them newest first, too.
- */
+/** Reads reviews from one committed state. If an order has several reviews, the newest by (Lamport timestamp, call id) wins. The index lists them newest first, too. */
 public record ReviewReader(CommittedState committed, ReadCache<String, Rating> ratings) {
   /** The average of a restaurant is made from at most this many of its newest rows. */
   private static final int COUNTED = 500;

@@ -7,10 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Picks one of the pages' drawings for an invented dish or restaurant. A real one never gets any,
- * because a drawing would promise what nobody has stated.
+ * Picks an illustration for a demo dish or restaurant. Real dishes and restaurants get none, because a picture would promise something that the restaurant has not stated.
  *
- * <p>A drawing is three times as wide as it is high. Its middle square shows the dish alone.
+ * <p>An illustration is three times as wide as it is high. Its middle square shows only the dish.
  */
 public final class DemoIllustrations {
   /** A drawing, and the words of the dishes that it shows. The first line that fits counts. */

@@ -3,7 +3,7 @@ package grapevine.ordering.shops;
 import grapevine.common.photo.PhotoBlob;
 import java.util.Optional;
 
-/** How photos are named. The state holds only their hashes; pages and the API name their paths. */
+/** Converts between the hash of a photo, which the replicated state stores, and its path, which pages and the API use. */
 public final class Photo {
   private static final String PATH = "/photos/";
 

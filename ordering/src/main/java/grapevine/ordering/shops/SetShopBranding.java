@@ -6,8 +6,7 @@ import grapevine.ordering.Operation;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the look of a shop. Of concurrent updates, the newest counts. What is null is not
- * stated.
+ * Replaces a shop's branding. Of concurrent updates, the newest wins. A null field is not set.
  *
  * @param colour as #rrggbb, in lower case
  * @param logo the hash of a photo, like the cover

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Forced: gives a shop the first of these addresses that no other shop has ever had. Its former
- * addresses stay its own, because they are printed on leaflets.
+ * Forced update: gives a shop the first of these URL slugs that no other shop has ever had. The shop keeps its former slugs, because they are printed on leaflets.
  *
  * @param onlyFirst whether a shop that has an address keeps it
  */
@@ -27,7 +26,7 @@ public record SetShopSlug(String restaurantId, List<String> wishes, boolean only
     wishes = Bounds.texts("wishes", wishes, WISHES_MAX, Bounds.ID_CHARS);
   }
 
-  /** The restaurant that has an address, or had it. */
+  /** The restaurant that has or once had a shop slug. */
   record SlugOwnerFact(String restaurantId) {
     static String key(String address) {
       return ForcedFacts.key("shop-address", address);

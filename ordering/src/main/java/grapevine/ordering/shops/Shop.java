@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A restaurant's shop. A picture is a path: that of a photo, or of one of the demo's drawings.
+ * A restaurant's own ordering page. Each picture is the path of a photo or of a demo illustration.
  *
  * @param address the end of its link; see {@link ShopSlug}
  * @param colour as #rrggbb; null if not stated, like logo and cover

@@ -4,7 +4,7 @@ import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
 import java.util.Optional;
 
-/** Reads what owners have stated about their shops, from one committed state. */
+/** Reads the branding that owners have set for their shops, from one committed state. */
 record ShopBrandingReader(CommittedState committed) {
 
   Optional<SetShopBranding> look(String restaurantId) throws CommittedState.Outdated {

@@ -9,10 +9,7 @@ import grapevine.ordering.OperationKind;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The operations of shops, and their keys. The subject is the register. All rows have one audience,
- * by which {@link UsedPhotos} finds them. Disks depend on it: it must never change.
- */
+/** The operation types of shops, and their index keys. The subject key identifies the register. All rows share one audience key, by which {@link UsedPhotos} finds them. The keys are stored on disk, so they must never change. */
 public final class ShopOperations {
   public static final OperationKind KIND = new OperationKind(81, "shop");
 

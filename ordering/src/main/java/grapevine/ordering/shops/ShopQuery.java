@@ -14,14 +14,14 @@ public sealed interface ShopQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** The shop that has this address, or had it. A restaurant's id counts as one. */
+  /** Finds the shop that has or once had this slug. A restaurant's id also works as a slug. */
   record FindShop(String address) implements ShopQuery<FoundShop> {
     public FindShop {
       Bounds.required("address", address, Bounds.NOTE_CHARS);
     }
   }
 
-  /** The shop of a cluster for one restaurant. It is not found in a marketplace. */
+  /** Finds the shop of a single-restaurant cluster. In a marketplace, the answer is "not found". */
   record GetOnlyShop() implements ShopQuery<FoundShop> {}
 
   /**

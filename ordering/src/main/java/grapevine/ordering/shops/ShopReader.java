@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Answers queries about shops from one committed state. Only the demo's looks are invented. */
+/** Answers queries about shops from one committed state. Only demo restaurants get generated branding. */
 public record ShopReader(FactReader facts, RestaurantReader kitchens, RestaurantsWithProfile profiled) {
   private static final int PAGE_SHOPS = 500;
 

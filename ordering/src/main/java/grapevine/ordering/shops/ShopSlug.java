@@ -12,11 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The end of a shop's link, such as nonnas-pizza. It has only a to z, digits and single dashes, so
- * that anybody can type it from a leaflet, and no two look alike.
+ * The last part of a shop's URL, such as nonnas-pizza. It contains only a to z, digits and single dashes, so that anybody can type it from a leaflet and no two slugs look alike.
  *
- * <p>A shop that was given none by {@link SetShopSlug} has a <i>derived</i> address: its name,
- * two dashes and its id. That needs no majority and no feature level.
+ * <p>A shop without a slug from {@link SetShopSlug} has a <i>derived</i> slug: its name, two dashes and its id. A derived slug needs no majority and no feature level.
  */
 public final class ShopSlug {
   public static final String PATH = "/r/";

@@ -20,11 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the photos that a committed state uses, page by page. The photo of a deleted dish is not
- * used; that of a dish which is off the menu is.
+ * Lists the photos that a committed state uses, page by page. The photo of a deleted dish is unused; the photo of a hidden dish is used.
  *
- * <p>Pages may be read from newer and newer states. Then they list every photo that has kept its
- * place all the time, but can miss one that was set or moved meanwhile.
+ * <p>Later pages may be read from newer states. They then list every photo that stayed unchanged throughout, but can miss one that was set or moved in the meantime.
  */
 public record UsedPhotos(CommittedState committed, RestaurantReader kitchens) {
   private static final int PAGE_ROWS = 200;

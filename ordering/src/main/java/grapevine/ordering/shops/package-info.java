@@ -1,2 +1,2 @@
-/** A restaurant's shop: its address, its colour and its pictures. */
+/** A restaurant's own ordering page: its URL slug, colour and pictures. */
 package grapevine.ordering.shops;

@@ -3,10 +3,7 @@ package grapevine.ordering.state;
 import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 
-/**
- * Is told which rows have changed for readers. It is called on the writer's thread, so it must not
- * block or throw.
- */
+/** Receives the keys of the rows that a commit has changed. It is called on the writer's thread, so it must not block or throw. */
 public interface ChangeListener {
   ChangeListener NONE =
       new ChangeListener() {

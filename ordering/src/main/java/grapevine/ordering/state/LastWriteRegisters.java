@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Reads registers. The newest row of a register by (lamport, call id) counts. The index lists it
- * first.
- */
+/** Reads last-write-wins registers. A register's value is its newest row by (Lamport timestamp, call id), which the index lists first. */
 public record LastWriteRegisters(CommittedState committed) {
   /**
    * How many rows are read to find a register's newest one. Some can belong to other registers with

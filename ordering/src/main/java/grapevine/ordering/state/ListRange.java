@@ -3,7 +3,7 @@ package grapevine.ordering.state;
 import java.util.Comparator;
 
 /**
- * A part of a list of open work.
+ * A range of entries in a work list.
  *
  * @param after the part begins behind this place
  * @param untilMillis the last time that belongs to it, in the direction in which it is read

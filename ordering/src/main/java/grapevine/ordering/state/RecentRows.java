@@ -34,10 +34,10 @@ public final class RecentRows {
     }
   }
 
-  /** Rows that are listed together, the newest first; never changed. */
+  /** Rows that are listed together, newest first; never changed. */
   private record Indexed(OperationRow row, Indexed next) {}
 
-  /** What stays in memory when the tables are written. */
+  /** The caches that stay in memory when the recent rows are written to the tables. */
   private record Caches(
       FactCache facts,
       LiveOrders orders,

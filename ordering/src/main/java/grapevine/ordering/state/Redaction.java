@@ -14,10 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * What is left of an operation or a fact when it is erased. Every member must make the same bytes,
- * whatever its release. So this works on the JSON itself, and must never change.
- */
+/** Computes what remains of an operation or a fact after erasure. Every member must produce the same bytes, whatever its release. So this class works on the raw JSON, and its output must never change. */
 public final class Redaction {
   /** All that is left of a message, a review, a favourite or a contact: its call id is known. */
   private static final Payload NOTHING = Payload.of("{\"op\":\"erased\"}");

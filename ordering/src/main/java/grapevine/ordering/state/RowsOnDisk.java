@@ -6,7 +6,7 @@ import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 
-/** The rows that {@link OrderingState} no longer keeps in memory. Used by the core's thread. */
+/** Reads the rows that {@code OrderingState} no longer keeps in memory. Used by the core's thread. */
 public interface RowsOnDisk {
   /** For a state that stays in memory. */
   RowsOnDisk NONE = callId -> Optional.empty();

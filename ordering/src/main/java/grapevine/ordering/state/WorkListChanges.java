@@ -11,10 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * How the lists of open work have changed since the tables were last written. As with {@link
- * RecentRows}, the core's thread writes, and any thread reads up to a sequence number.
- */
+/** How the work lists have changed since the tables were last written. As with {@link RecentRows}, the core's thread writes, and any thread reads up to a sequence number. */
 public final class WorkListChanges {
   /**
    * An order has entered a list, has changed in it, or has left it.
@@ -23,7 +20,7 @@ public final class WorkListChanges {
    */
   public record Change(long sequence, WorkListEntry listing, boolean isListed) {}
 
-  /** The changes of one list, the newest first; never changed. */
+  /** The changes of one list, newest first; never changed. */
   private record Chain(Change change, Chain older) {}
 
   private final ConcurrentHashMap<Long, Chain> byList;

@@ -5,7 +5,7 @@ import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 
-/** The rows that were written to the tables. */
+/** Reads the rows that have been written to the database tables. */
 public interface WrittenRows {
   WrittenRows NONE = new None();
 

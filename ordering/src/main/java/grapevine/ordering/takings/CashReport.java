@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The cash book of some orders, whatever has become of them. It can be matched to the provider's
- * account and to the till.
+ * The money received for a set of orders, whatever their status. It can be reconciled with the payment provider's account and with the till.
  *
  * @param ways what was charged or collected, before any refund
  * @param toCardsPence refunds that the provider has made
@@ -43,11 +42,11 @@ public record CashReport(
     drivers = List.copyOf(drivers);
   }
 
-  /** An order that was paid in two ways counts for both. */
+  /** The total for one payment method. An order that was paid by two methods counts for both. */
   public record MethodTotal(ReportedPaymentMethod way, int orders, long totalPence) {}
 
   /**
-   * What somebody has collected at doors: whole totals, with tips and fees.
+   * The money that one driver has collected from customers, including tips and fees.
    *
    * @param id of the account; null for deliveries whose driver is not known
    * @param name null in the same case
@@ -94,7 +93,7 @@ public record CashReport(
         named);
   }
 
-  /** Adds up orders, or the money of several days. Used by one thread. */
+  /** Adds up orders, or the money of several days. Not thread-safe. */
   static final class Sum {
     private static final String NOBODY = "";
 

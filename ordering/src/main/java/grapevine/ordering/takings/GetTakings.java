@@ -7,7 +7,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 
 /**
- * What a restaurant took on some days in a row, for its owner and for operators.
+ * Reads a restaurant's takings for a range of days, for its owner and for operators.
  *
  * @param from the first {@link BusinessDay}, such as 2026-12-24
  * @param atMillis now, because only past days are remembered

@@ -52,7 +52,7 @@ public record Receipt(
     VAT_RECEIPT
   }
 
-  /** Address and VAT number are null if the restaurant has stated none. */
+  /** The restaurant's details on a receipt. Address and VAT number are null if the restaurant has not given them. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Seller(String name, String address, String vatNumber) {}
 

@@ -14,7 +14,7 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.Voucher;
 import java.util.Optional;
 
-/** Reads what a receipt is made of, from one committed state. */
+/** Reads the data for an order's receipt from one committed state. */
 public record ReceiptReader(
     CommittedState committed, OrderQueryHandler orders, RestaurantReader kitchens, Catalogue catalogue) {
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a restaurant took in a time. Only completed orders count, except in {@code money}.
+ * A restaurant's sales over a period. Only completed orders count, except in {@code money}.
  *
  * @param serviceFeePence null, and then not written, below feature level 6
  * @param open orders that are not finished yet
@@ -121,10 +121,7 @@ public record Takings(
         newMoney);
   }
 
-  /**
-   * Adds up orders, or the takings of several days: the newest first, for the names. Used by one
-   * thread.
-   */
+  /** Adds up orders, or the takings of several days. Add the newest first, so that dishes get their latest names. Not thread-safe. */
   public static final class Sum {
     private final Map<FulfilmentType, long[]> services = new EnumMap<>(FulfilmentType.class);
     private final Map<String, Dish> dishes = new TreeMap<>();

@@ -8,11 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The past days whose takings nobody has asked for yet. Once a restaurant has looked at its orders,
- * it may want the sums of its year. So whoever has nothing else to do reads them, one day at a time
- * and the newest first. Thread-safe.
- */
+/** Queues past days whose takings are not cached yet. A restaurant that has listed its orders may soon ask for the year's totals. So idle query threads compute them in advance, one day at a time, newest first. Thread-safe. */
 public final class TakingsPrefetch {
   private static final int DAYS = 366;
 

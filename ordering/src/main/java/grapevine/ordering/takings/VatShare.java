@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The part of an order's total that bears one rate. Prices include VAT.
+ * The part of an order's total that is taxed at one VAT rate. Prices include VAT.
  *
  * @param percent null, like the VAT, for all that has no stated rate
  * @param grossPence after its share of the discount

@@ -1,2 +1,2 @@
-/** What a restaurant took, by business day. */
+/** Restaurants' sales reports by business day, and receipts. */
 package grapevine.ordering.takings;

@@ -3,10 +3,7 @@ package grapevine.ordering.text;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Finds out whether a customer's text may speak of an allergy, so that nobody in the kitchen
- * overlooks it. It is better to find too many texts than too few.
- */
+/** Detects whether a customer's note may mention an allergy, so that the kitchen does not overlook it. False positives are better than false negatives. */
 public final class AllergyWords {
   /** Parts of words, also as people misspell them: alergic, celiac, intollerant. */
   private static final List<String> PARTS =

@@ -4,7 +4,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Removes what does not tell two texts apart for a reader: case, accents and kinds of dashes. */
+/** Normalizes text for comparison by removing differences in case, accents and kinds of dashes. */
 public final class FoldedText {
   private static final Pattern ACCENTS = Pattern.compile("[\\u0300-\\u036f]+");
 

@@ -5,10 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The words of a heading and of the entries below it, such as a restaurant and its dishes, as
- * numbers of a {@link Lexicon}. Never changes.
- */
+/** The searchable words of a heading and its entries, such as a restaurant and its dishes, stored as {@link Lexicon} numbers. Immutable. */
 public final class IndexedWords {
   private static final int END = -1;
 
@@ -45,7 +42,7 @@ public final class IndexedWords {
     return new IndexedWords(other, translated);
   }
 
-  /** What one search looks for, in as many texts as it likes. Used by one thread. */
+  /** The words of one search, which can be matched against any number of texts. Not thread-safe. */
   public static final class Search {
     private final SearchWords words;
     private final long everything;

@@ -6,11 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Numbers the different words of many texts. A city's menus have a million words, but only some
- * thousand different ones. So a search compares the sought words with each different word once, and
- * then looks up numbers. Safe for any number of threads.
- */
+/** Assigns a number to each distinct word in many texts. A city's menus have a million words, but only a few thousand distinct ones. So a search compares its words with each distinct word once, and then looks up numbers. Thread-safe. */
 public final class Lexicon {
   private final Map<Word, Integer> numbers = new HashMap<>();
   private final List<Word> words = new ArrayList<>();

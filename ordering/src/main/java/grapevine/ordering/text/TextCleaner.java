@@ -3,10 +3,7 @@ package grapevine.ordering.text;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 
-/**
- * Cleans typed and pasted text of what nobody typed on purpose. Control characters and halves of
- * surrogate pairs disappear, because they cannot be shown, logged or sent on unchanged.
- */
+/** Removes unintended characters from typed and pasted text. Control characters and unpaired surrogates are dropped, because they cannot be shown, logged or forwarded unchanged. */
 public final class TextCleaner {
   private static final Pattern OUTER_BREAKS = Pattern.compile("^\n+|\n+$");
 

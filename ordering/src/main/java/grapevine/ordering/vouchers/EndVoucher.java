@@ -4,10 +4,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/**
- * Forced: no new order can have this voucher. Orders that have it keep it, and its code stays
- * taken.
- */
+/** Forced update: ends a voucher, so that new orders cannot use it. Existing orders keep their discount, and the code cannot be reused. */
 public record EndVoucher(String code) implements ForcedOperation {
 
   public EndVoucher {

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Forced: creates a voucher that all customers together may use {@code limit} times.
+ * Forced update: creates a voucher that all customers together may use {@code limit} times.
  *
  * @param each how often one customer may use it; null, and then not written, for no limit
  * @param spelled true if the code is also kept without its dashes, and in the {@link VoucherList

@@ -1,7 +1,7 @@
 package grapevine.ordering.vouchers;
 
 /**
- * The use of a voucher that an order has taken.
+ * One use of a voucher, reserved by an order.
  *
  * @param builtIn how often it may be used; null for an issued voucher, whose terms are in a fact
  */

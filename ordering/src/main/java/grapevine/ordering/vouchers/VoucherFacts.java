@@ -4,9 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedFacts;
 import java.util.Optional;
 
-/**
- * The forced facts about vouchers, and their keys. They are on disks, so they must never change.
- */
+/** The stored facts about vouchers, and their keys. They are stored on disk, so they must never change. */
 public final class VoucherFacts {
 
   private VoucherFacts() {}

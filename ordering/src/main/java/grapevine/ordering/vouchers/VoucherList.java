@@ -4,8 +4,7 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 
 /**
- * The codes of vouchers, numbered from 1 as they were issued. Each has a fact of its own, because
- * no index has the vouchers' rows, and a new index would change the digests of old ones.
+ * A list of voucher codes, numbered from 1 in order of issue. Each entry is a separate fact, because no index covers the vouchers' rows, and a new index would change the digests of existing rows.
  *
  * @param restaurantId null for the list of all vouchers
  */

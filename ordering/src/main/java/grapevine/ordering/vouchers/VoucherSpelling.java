@@ -2,10 +2,7 @@ package grapevine.ordering.vouchers;
 
 import grapevine.ordering.ForcedState;
 
-/**
- * The fact that says where the dashes of a voucher's code are. It is found by the code without
- * them, because people leave them out or put them elsewhere.
- */
+/** A stored fact: the exact spelling of a voucher code, stored under the code without dashes, because people omit or misplace them. */
 public record VoucherSpelling(String code) {
   /**
    * @param code as {@link VoucherCode} spells it, with dashes anywhere

@@ -1,2 +1,2 @@
-/** Vouchers: issuing, finding, using and giving back. */
+/** Issues, finds, redeems and releases vouchers. */
 package grapevine.ordering.vouchers;

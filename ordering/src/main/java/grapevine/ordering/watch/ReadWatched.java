@@ -4,10 +4,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Answer;
 import java.util.List;
 
-/**
- * Reads many watched things from one state. An order is sent only if the front end does not have
- * its version, and only once, in however many lists it stands.
- */
+/** A query that reads many {@link WatchTarget}s from one state. The answer includes an order only if the front end lacks its current version, and only once, even if it is in several lists. */
 public record ReadWatched(List<TargetRequest> asked, long atMillis)
     implements Query<ReadWatched.FoundWatched> {
 

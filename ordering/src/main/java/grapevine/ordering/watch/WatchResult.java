@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One watched thing as it is now.
+ * The current state of one {@link WatchTarget}.
  *
  * @param versions of its orders, in the order of the list
  * @param nextCursor null if the list has no more
@@ -34,7 +34,7 @@ public record WatchResult(
   }
 
   /**
-   * Who may watch an order, or a restaurant's orders.
+   * The data that a front end needs to decide who may watch an order or a restaurant's orders.
    *
    * @param owner the account that owns the restaurant; null if nobody does
    * @param order null for a list
@@ -55,7 +55,7 @@ public record WatchResult(
   }
 
   /**
-   * An order that the front end did not have.
+   * The full content of an order whose current version the front end did not have.
    *
    * @param offer null unless it stands in the list of a cell or a district
    */
@@ -69,6 +69,6 @@ public record WatchResult(
   /** The customer of an order, as in {@link OrderPermissions}. */
   public record Customer(String id, boolean byAccount) {}
 
-  /** Where an offer is picked up (null if that is not known), and since when it is offered. */
+  /** The pickup position of a delivery offer (null if unknown), and the time since which it has been offered. */
   public record Offer(Position pickUp, long atMillis) {}
 }

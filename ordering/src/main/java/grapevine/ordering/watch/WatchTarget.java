@@ -14,11 +14,7 @@ import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.places.OfferCell;
 import java.util.List;
 
-/**
- * Something that event streams show. It does not say who watches, so all who watch the same thing
- * share one read. The front end checks their rights, by the {@link WatchResult.AllowedViewers} in the
- * answer.
- */
+/** An order, list or query result that an event stream shows. It does not name the viewer, so all viewers of the same target share one read. The front end checks their permissions against the {@link WatchResult.AllowedViewers} in the answer. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "w")
 public sealed interface WatchTarget {
   /** The longest list of a kitchen or a courier. */
@@ -89,7 +85,7 @@ public sealed interface WatchTarget {
     }
   }
 
-  /** What a restaurant offers to its own drivers. */
+  /** The deliveries that a restaurant offers to its own drivers. */
   @JsonTypeName("offers-of")
   record RestaurantOffers(String restaurantId, int limit) implements WatchTarget {
     @Override

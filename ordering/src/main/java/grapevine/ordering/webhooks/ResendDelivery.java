@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
 import java.util.Optional;
 
-/** Forced: sends a delivery again, now and with the same id, if its webhook is on. */
+/** Forced update: resends a webhook delivery immediately and with the same id, if the webhook is enabled. */
 public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
     implements ForcedOperation {
   public ResendDelivery {

@@ -7,10 +7,7 @@ import grapevine.ordering.ForcedState;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Forced: switches a webhook on or off, or removes it. One that an earlier owner has left can only
- * be removed, because that owner knows its secret.
- */
+/** Forced update: enables, disables or removes a webhook. A webhook that a restaurant's previous owner registered can only be removed, because that owner knows its secret. */
 public record SetWebhookState(String id, Webhook.State to) implements ForcedOperation {
   public SetWebhookState {
     Bounds.required("id", id, Bounds.ID_CHARS);

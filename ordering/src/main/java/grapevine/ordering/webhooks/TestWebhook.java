@@ -9,7 +9,7 @@ import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 
 /**
- * Forced: sends a test event to a webhook that is on.
+ * Forced update: sends a test event to an enabled webhook.
  *
  * @param call the call id of this update, from which the delivery has its id
  */

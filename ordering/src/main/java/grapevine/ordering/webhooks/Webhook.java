@@ -10,8 +10,7 @@ import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
- * A fact: an address that is told what happens to orders. Its secret is derived from its id, and
- * stored nowhere.
+ * A stored fact: a URL that receives order events. Its signing secret is derived from its id, and is not stored.
  *
  * @param restaurantId null if it is for all restaurants
  * @param owner who owned the restaurant when it was registered; null if nobody did
@@ -38,7 +37,7 @@ public record Webhook(
 
   public static final int URL_CHARS_MAX = 500;
 
-  /** A changed owner or key is not stored here, but found out by each reader. */
+  /** Whether a webhook is enabled. A change of owner or cluster key is not stored here; readers detect it. */
   public enum State {
     ON("The webhook is on."),
     OFF("The webhook is off. Switch it on first."),

@@ -6,7 +6,7 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.outbox.Task;
 
 /**
- * Something that has happened.
+ * An event that is sent to webhooks.
  *
  * @param mark tells it from the other events of its order, and is the same at every member
  * @param atMillis 0 if no row says when it happened

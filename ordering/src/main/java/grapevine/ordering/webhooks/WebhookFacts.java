@@ -13,19 +13,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The forced facts about webhooks, and their keys. They are on disks, so they must never change.
+ * The stored facts about webhooks, and their keys. They are stored on disk, so they must never change.
  *
  * @param facts those of a decision, or of a committed state
  */
 public record WebhookFacts<E extends Exception>(FactSource<E> facts) {
   static final String EXCEPTIONS_KEY = "address-exceptions";
 
-  /** The webhooks of one restaurant, or those for all, the oldest first. */
+  /** The webhooks of one restaurant, or those for all, oldest first. */
   record Registered(List<String> ids) {
     static final Registered NONE = new Registered(List.of());
   }
 
-  /** The marks of the events of one order whose deliveries are made or wanted. */
+  /** Identifies the events of one order whose webhook deliveries have been made or queued. */
   public record Announced(List<Long> marks) {
     public static final Announced NONE = new Announced(List.of());
 

@@ -28,7 +28,7 @@ public sealed interface WebhookQuery<A extends Answer> extends Query<A> {
 
   record FoundWebhook(Webhook webhook) implements Answer {}
 
-  /** The hundred that have changed last, the newest event first. */
+  /** Lists a webhook's 100 most recently changed deliveries, newest event first. */
   record ListWebhookDeliveries(String id) implements WebhookQuery<FoundWebhookDeliveries> {
     public ListWebhookDeliveries {
       Bounds.required("id", id, Bounds.ID_CHARS);

@@ -1,2 +1,2 @@
-/** The webhooks of tills and fleets: who has registered which, and what each is to be told. */
+/** Webhooks for tills and delivery fleets: their registration, and the events that each one receives. */
 package grapevine.ordering.webhooks;

@@ -82,7 +82,7 @@ public record OpeningHours(
   public record Span(int opens, int closes) {
     public Span {
       if (!isPossible(opens, closes)) {
-        throw new IllegalArgumentException("a span lasts from a minute to a day");
+        throw new IllegalArgumentException("an opening period must last between a minute and a day");
       }
     }
 

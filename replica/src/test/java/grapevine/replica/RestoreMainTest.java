@@ -191,7 +191,7 @@ class RestoreMainTest {
   @Test
   void lists_of_two_clusters_need_the_key_and_a_backup_is_no_list() throws Exception {
     assertThat(restore("--erasures", backup.toString())).isEqualTo(2);
-    assertThat(errors.toString()).contains(backup + " is no list of erasures");
+    assertThat(errors.toString()).contains(backup + " is not a list of erasures");
     writeList(directory.resolve("erasures-1.txt"), CLUSTER, 1);
     writeList(directory.resolve("erasures-2.txt"), "ffff0000", 2);
     assertThat(restore()).isEqualTo(2);

@@ -58,7 +58,7 @@ class RestoredErasuresTest {
       assertThat(client.out).contains(LIST + " (1)");
 
       assertThat(backUp(cluster, monday.toString(), "--erasures-only")).isEqualTo(2);
-      assertThat(client.errText).contains("is no list of erasures", "not replaced");
+      assertThat(client.errText).contains("is not a list of erasures", "not replaced");
     }
     assertThat(ByteSearch.filesWith(backups, ERASED)).containsExactly(monday);
 

@@ -17,7 +17,7 @@ public record FactReader(CommittedState committed, boolean isDemo) {
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);
     if (unique.isEmpty()) {
-      return new Answer.Invalid("FIELD_INVALID", "/name", "no name can be written like this");
+      return new Answer.Invalid("FIELD_INVALID", "/name", "this is not a valid name");
     }
     Optional<NameFact> fact = named(kind, unique.get());
     return new AccountQuery.FoundName(

@@ -21,7 +21,7 @@ public record Viewer(
     Bounds.required("customerId", customerId, Bounds.ID_CHARS);
     Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
     if ((accountId == null) != (role == null)) {
-      throw new IllegalArgumentException("accountId and role come together");
+      throw new IllegalArgumentException("accountId and role must be given together");
     }
   }
 

@@ -133,7 +133,7 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
     Optional<String> first = lines.stream().filter(line -> !isComment(line)).findFirst();
     Matcher heading = HEADING.matcher(first.orElseThrow(() -> new Refused("is empty")));
     if (!heading.matches()) {
-      throw new Refused("is no list of erasures, which begins with \"Grapevine erasures\"");
+      throw new Refused("is not a list of erasures, which begins with \"Grapevine erasures\"");
     }
     return heading.group(2);
   }

@@ -59,7 +59,7 @@ record ErasureScopeResolver(FactReader facts) {
               return orders.size() <= ErasureScope.IDS_MAX;
             });
     if (accounts.size() > 1) {
-      return invalid("These orders belong to several accounts. Name those of one at a time.");
+      return invalid("These orders belong to several accounts. Enter the orders of one account at a time.");
     }
     if (orders.size() > ErasureScope.IDS_MAX) {
       return invalid("These callers have more than 1,000 orders. Erase some by their ids first.");

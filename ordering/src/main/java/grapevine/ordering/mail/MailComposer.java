@@ -45,7 +45,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
       parts.add(
           (quotes
                   ? "Is this your address? Then please confirm it:\n"
-                  : "Confirm your address, and our mails will also name the restaurant and the dishes:\n")
+                  : "Confirm your address, and our e-mails will also name the restaurant and the dishes:\n")
               + confirmLink());
     }
     return stoppable(name, order + " " + happened(notificationType), parts);
@@ -58,7 +58,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
               site,
               "Confirm your e-mail address",
               List.of(
-                  "Somebody has given this address at "
+                  "Somebody entered this address at "
                       + site
                       + ". If that was you, please confirm it:\n"
                       + confirmLink()));
@@ -67,7 +67,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
               site,
               "Choose a new password",
               List.of(
-                  "Somebody has asked for a new password for your account \"%s\" at %s."
+                  "Somebody asked to reset the password of your account \"%s\" at %s."
                       .formatted(to.accountName(), site),
                   "Choose one here. The link works once, for an hour:\n"
                       + settings.publicUrl()
@@ -82,7 +82,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
               List.of(
                   "An operator of "
                       + site
-                      + " has sent this to see whether mail arrives. It does."));
+                      + " sent this test e-mail. Sending e-mail works."));
     };
   }
 
@@ -103,10 +103,10 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
     return switch (notificationType) {
       case PLACED ->
           news.receipt().status().equals(OrderStatus.PLACED.publicName())
-              ? " Thank you. The restaurant has yet to accept it. We write again if it does not."
+              ? " Thank you. The restaurant has not accepted it yet. We will e-mail you if it does not."
               : " Thank you.";
       case REJECTED, EXPIRED, CANCELLED -> " We are sorry: the food will not come.";
-      case RESUMED -> " The kitchen had already begun.";
+      case RESUMED -> " The kitchen had already started on it.";
       default -> " We are sorry.";
     };
   }
@@ -156,7 +156,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
   private Mail stoppable(String fromName, String subject, List<String> parts) {
     String url = link("stop", keys.stopSecret(to.addressee(keys).hashes().mailbox()));
     List<String> all = new ArrayList<>(parts);
-    all.add("Not you, or no more mails? Stop them here:\n" + url);
+    all.add("Not you, or don't want these e-mails? Unsubscribe here:\n" + url);
     return mail(fromName, subject, all, url);
   }
 

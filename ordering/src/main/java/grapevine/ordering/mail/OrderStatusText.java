@@ -107,7 +107,7 @@ public record OrderStatusText(
     }
     return switch (payment.online()) {
       case UNPAID -> "Nothing was taken from your card.";
-      case HELD -> "You get back what is held on your card.";
+      case HELD -> "The hold on your card will be released.";
       case RELEASING, RELEASED ->
           "Nothing is taken from your card. Your bank may still show the hold for some days.";
       case TAKEN ->
@@ -127,7 +127,7 @@ public record OrderStatusText(
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
     return pence > 0
-        ? "You get %s back.".formatted(Money.pounds(pence))
+        ? "You will be refunded %s.".formatted(Money.pounds(pence))
         : "No refund has been made so far. The order's page shows any that follows.";
   }
 }

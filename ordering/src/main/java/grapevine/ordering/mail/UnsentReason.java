@@ -3,15 +3,15 @@ package grapevine.ordering.mail;
 /** The reason why an e-mail was not sent. The names are stored on disk. */
 public enum UnsentReason {
   STOPPED(
-      "The owner of this address has stopped our mails. If that is you, open the last link in one of them, and allow them again."),
+      "This address has unsubscribed from our e-mails. If it is yours, open the last link in one of our e-mails to subscribe again."),
   MAILBOX_LIMIT(
-      "This address is not confirmed, and has had as many mails as it may. Confirm it by the link in one of them, or try again in two days."),
+      "This address is not confirmed and has reached its e-mail limit. Confirm it with the link in one of our e-mails, or try again in two days."),
   SENDER_LIMIT(
-      "Too many mails to unconfirmed addresses were asked for from here. Try again later."),
+      "Too many e-mails to unconfirmed addresses were requested by you or from your network. Try again later."),
   CLUSTER_LIMIT(
-      "This site has sent as many mails to unconfirmed addresses as it may for now. Try again later."),
+      "This site has reached its limit for e-mails to unconfirmed addresses. Try again later."),
   NO_MAILBOX("The mail server has refused this address. Check its spelling."),
-  NOT_DELIVERED("Our mail server has not taken the mail. Try again later.");
+  NOT_DELIVERED("Our mail server did not accept the e-mail. Try again later.");
 
   private final String words;
 

@@ -143,7 +143,7 @@ public sealed interface OpenDataUpdate extends Operation {
     public PostcodeResolved {
       Bounds.present("postcode", postcode);
       if ((latitude == null) != (longitude == null)) {
-        throw new IllegalArgumentException("latitude and longitude come together");
+        throw new IllegalArgumentException("latitude and longitude must be given together");
       }
       if (latitude != null) {
         requirePosition(latitude, longitude);

@@ -177,7 +177,7 @@ public record PlaceReader(FactReader facts, BuiltInPostcodes catalogue, OpenData
   private static Answer positionUnknown(Postcode postcode) {
     return new Answer.NotFound(
         "POSTCODE_UNKNOWN",
-        "the position of %s is not known here; searches and orders take it by its district, %s"
+        "the position of %s is not known here; searches and orders use its district, %s"
             .formatted(postcode, postcode.outcode()));
   }
 
@@ -185,6 +185,6 @@ public record PlaceReader(FactReader facts, BuiltInPostcodes catalogue, OpenData
   private static Answer postcodeAwaited(Postcode postcode) {
     return new Answer.NotFound(
         "PROVIDER_UNAVAILABLE",
-        postcode + " is being looked up, and not told yet; nothing has happened: try again");
+        postcode + " is still being looked up; nothing has changed, so try again");
   }
 }

@@ -78,7 +78,7 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
             .toList();
     if (stated.stream().allMatch(method -> method == PaymentMethod.ONLINE)) {
       throw new IllegalArgumentException(
-          "methods needs CASH or CARD_AT_DOOR, so that customers can pay while Stripe is away");
+          "methods needs CASH or CARD_AT_DOOR, so that customers can pay while Stripe is unavailable");
     }
     return stated;
   }

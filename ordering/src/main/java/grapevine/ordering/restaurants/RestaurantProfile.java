@@ -47,7 +47,7 @@ public record RestaurantProfile(
     Bounds.optional("address", address, Bounds.NOTE_CHARS);
     Bounds.optional("phone", phone, Bounds.NAME_CHARS);
     if ((latitude == null) != (longitude == null)) {
-      throw new IllegalArgumentException("latitude and longitude come together");
+      throw new IllegalArgumentException("latitude and longitude must be given together");
     }
     if (latitude != null && !(Math.abs(latitude) <= POLE && Math.abs(longitude) <= DATE_LINE)) {
       throw new IllegalArgumentException("latitude and longitude must be degrees");

@@ -219,9 +219,9 @@ public record RestaurantSearch(Catalogue catalogue) {
   private static Answer lost(SearchCursor cursor) {
     return cursor.isOfThisSearch()
         ? new Answer.Invalid(
-            "CURSOR_EXPIRED", "cursor", "the list is another by now; begin again without cursor")
+            "CURSOR_EXPIRED", "cursor", "the list has changed; start again without a cursor")
         : new Answer.Invalid(
-            "PARAMETER_INVALID", "cursor", "not a cursor of this search; begin again without one");
+            "PARAMETER_INVALID", "cursor", "not a cursor of this search; start again without one");
   }
 
   /** Removes all up to the cursor's restaurant. Returns false if that is not in the list. */

@@ -39,7 +39,7 @@ public record Fact(String op, String key, JsonNode value) {
    */
   public static OperationRow row(long sequence, String key, byte[] value, LogRecord by) {
     if (!by.origin().equals(MemberId.FORCED)) {
-      throw new IllegalArgumentException(by.dot() + " is no forced record");
+      throw new IllegalArgumentException(by.dot() + " is not a forced record");
     }
     byte[] quoted = Json.bytes(key);
     ByteBuffer body =
@@ -113,7 +113,7 @@ public record Fact(String op, String key, JsonNode value) {
       at += body[at] == '\\' ? 2 : 1;
     }
     if (!has(body, 0, BEFORE_KEY) || !has(body, at + 1, BEFORE_VALUE)) {
-      throw new IllegalStateException("operation " + row.callId() + " is no fact");
+      throw new IllegalStateException("operation " + row.callId() + " is not a fact");
     }
     return at + 1;
   }

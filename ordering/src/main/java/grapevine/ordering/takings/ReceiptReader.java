@@ -25,7 +25,7 @@ public record ReceiptReader(
     }
     if (part.get().view() == OrderView.COURIER) {
       return new Answer.Invalid(
-          "NOT_ALLOWED", "", "A receipt is for the customer and the restaurant.");
+          "NOT_ALLOWED", "", "Only the customer and the restaurant can see the receipt.");
     }
     return new GetReceipt.FoundReceipt(of(part.get().view().show(part.get().found().order())));
   }

@@ -132,7 +132,7 @@ public final class WeeklyHoursParser {
     List<String> hours = Stream.of(DAYS.split(part, -1)).map(WeeklyHoursParser::bare).toList();
     boolean areDaysFirst = hours.get(0).isEmpty();
     if (!areDaysFirst && !hours.get(days.size()).isEmpty()) {
-      throw new IllegalArgumentException("On which days? Some hours have none. " + EXAMPLE);
+      throw new IllegalArgumentException("Some hours have no days. Add the days. " + EXAMPLE);
     }
     for (int i = 0; i < days.size(); i++) {
       SortedSet<Integer> named = days(days.get(i).group(1));

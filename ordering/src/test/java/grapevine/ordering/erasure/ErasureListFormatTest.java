@@ -83,7 +83,7 @@ class ErasureListFormatTest {
   void what_is_no_list_is_refused_with_its_cause() {
     assertThatThrownBy(() -> read("\uFEFF\r\n")).hasMessage("is empty");
     assertThatThrownBy(() -> read("SQLite format 3\0"))
-        .hasMessageStartingWith("is no list of erasures");
+        .hasMessageStartingWith("is not a list of erasures");
     assertThatThrownBy(() -> read(TEXT.replace("format 1", "format 2")))
         .hasMessageContaining("newer release");
     assertThatThrownBy(() -> read(TEXT + TEXT.replace("0123abcd", "ffff0000")))

@@ -333,7 +333,7 @@ class MailApiTest {
     assertThat(next().subject()).endsWith("was refused");
     concurrently(order, OrderCommandKind.PREPARE);
 
-    assertThat(next().text()).contains("goes ahead after all", "had already begun", "at the door");
+    assertThat(next().text()).contains("goes ahead after all", "had already started", "at the door");
   }
 
   @Test

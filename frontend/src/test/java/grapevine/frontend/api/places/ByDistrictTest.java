@@ -180,7 +180,7 @@ class ByDistrictTest {
   void a_postcode_is_never_shown_without_its_position() {
     HttpAnswer answer = frontEnd.get("/v1/postcodes/LS62UE");
     assertThat(answer.refusal()).isEqualTo("404 POSTCODE_UNKNOWN");
-    assertThat(answer.text("detail")).contains("by its district, LS6");
+    assertThat(answer.text("detail")).contains("use its district, LS6");
   }
 
   @Test

@@ -26,10 +26,10 @@ import java.io.IOException;
  *     messages and changes of a menu: the Lamport timestamp
  */
 public record IndexEntry(OperationKind kind, Long subject, Long audience, long atMillis) {
-  /** The subject of all accounts. It is on disks, so it must never change. */
+  /** The subject of all accounts. It is stored on disk, so it must never change. */
   public static final long ACCOUNTS = Payload.of("accounts").fingerprint(0);
 
-  /** The field {@code op} of a fact's row. It is on disks, so it must never change. */
+  /** The field {@code op} of a fact's row. It is stored on disk, so it must never change. */
   public static final String FACT_OP = "fact";
 
   private static final IndexEntry NOWHERE = new IndexEntry(OperationKind.IGNORED, null, null, 0);

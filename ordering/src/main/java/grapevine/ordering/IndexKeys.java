@@ -85,7 +85,7 @@ public final class IndexKeys {
     return of("money-cases/" + restaurantId);
   }
 
-  /** The key of the accounts at the payment provider that the book is compared with. */
+  /** The key of the accounts at the payment provider that the payment record is compared with. */
   public static long ofComparisons() {
     return of("comparisons");
   }

@@ -23,7 +23,7 @@ public final class OperationKind {
   private final int number;
   private final String label;
 
-  /** The number is on disks, and the label is part of every digest. Neither may ever change. */
+  /** The number is stored on disk, and the label is part of every digest. Neither may ever change. */
   public OperationKind(int number, String label) {
     this.number = number;
     this.label = label;

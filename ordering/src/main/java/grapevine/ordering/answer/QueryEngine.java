@@ -56,7 +56,7 @@ public record QueryEngine(
 
   /**
    * A list of restaurants has to read all that are new or have changed, and the sums of a year have
-   * to read all its orders. This reads a restaurant or a day ahead, for whoever has nothing else to
+   * to read all its orders. This reads a restaurant or a day ahead, on a thread that has nothing else to
    * do. Returns false if there is none.
    */
   public boolean readAhead(CommittedState state) throws CommittedState.Outdated {

@@ -51,7 +51,7 @@ public final class AuditedActions {
 
   private AuditedActions() {}
 
-  /** Whether the record wants an entry when this is decided in the forced sequence. */
+  /** Whether the audit log needs an entry when this is decided in the forced sequence. */
   public static boolean isSpecial(Operation operation, boolean isByOperator) {
     return ALWAYS.contains(operation.getClass())
         || (isByOperator && BY_OPERATORS.contains(operation.getClass()));

@@ -82,7 +82,7 @@ public final class WorkListUpdater {
    * These rows of operations were replaced by what is left of them. Each listed order is read once.
    */
   public void erased(List<OperationRow> rows, long sequence, RecentRows recent) {
-    // Retention erases hundreds of orders in a step, and hardly any of them stands in a list.
+    // Retention erases hundreds of orders in a step, and hardly any of them is in a list.
     Set<CallId> moved = recent.listings().calls();
     Set<Long> unlisted = new HashSet<>();
     for (OperationRow row : rows) {
@@ -193,7 +193,7 @@ public final class WorkListUpdater {
   }
 
   /**
-   * A finished order is in no list of open work, but its restaurant's list of all orders shows it.
+   * A finished order is in no work list, but its restaurant's list of all orders shows it.
    */
   private void wakeRestaurant(Optional<OrderProgress> progress) {
     progress.map(order -> order.placed().indexEntry().audience()).ifPresent(listener::accept);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Makes one attempt to send an e-mail. An e-mail about an order to an unconfirmed address needs an extra attempt: the first only submits {@link CheckMailRateLimit}, so that all members share one count. */
 public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) implements ActionPerformer {
-  /** The waits between the tries. Together they are nearly eight hours. */
+  /** The waits between the attempts. Together they are nearly eight hours. */
   static final List<Duration> WAITS =
       Stream.of("5S", "30S", "2M", "5M", "15M", "30M", "1H", "2H", "4H")
           .map(wait -> Duration.parse("PT" + wait))

@@ -25,7 +25,7 @@ record AuditLogReader(CommittedState committed, FactReader facts, RestaurantRead
 
   OfficeQuery.FoundAuditLog page(OfficeQuery.ListAuditLog list) throws CommittedState.Outdated {
     ListCursor after = CursorCodec.decode(list.cursor());
-    // A fact stands in one index, which is that of its kind.
+    // A fact is in one index, which is that of its kind.
     List<OperationRow> rows = new ArrayList<>();
     for (AuditedAction.Kind kind :
         list.kind() == null ? AuditedAction.Kind.values() : new AuditedAction.Kind[] {list.kind()}) {

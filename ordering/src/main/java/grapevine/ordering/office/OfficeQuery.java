@@ -142,7 +142,7 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
   /**
    * @param last null before the first run has ended
    * @param nextAtMillis null while a run is under way
-   * @param failure the provider's words, if the last try has failed; else null
+   * @param failure the provider's words, if the last attempt has failed; else null
    */
   record ReconciliationStatus(String account, Reconciliation.Report last, Long nextAtMillis, String failure) {}
 

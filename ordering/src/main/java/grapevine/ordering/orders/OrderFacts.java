@@ -82,7 +82,7 @@ public final class OrderFacts {
 
   /**
    * The keys of the rows that people see of an order. The order and its events have one key. Its
-   * courier and its book are facts.
+   * courier and its payment record are facts.
    */
   public static List<Long> keysOf(String orderId) {
     return List.of(

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * The current state of an order, computed from its rows. The result is the same in whatever order {@link #after} adds the rows. It provides the order as clients see it, and the order's entries in the work lists.
  *
  * @param events the oldest first
- * @param ofEvents the status without what the book of money says
+ * @param ofEvents the status without what the payment record of money says
  * @param claim null while no courier has claimed it
  * @param reserved what it has of its reservation; null without one
  * @param rowsHash the sum of the content hashes of the order and its events
@@ -213,7 +213,7 @@ public record OrderProgress(
         : order;
   }
 
-  /** The call ids of the facts that {@link #order} needs. Most orders have no book. */
+  /** The call ids of the facts that {@link #order} needs. Most orders have no payment record. */
   List<CallId> shownFacts() {
     List<CallId> facts = new ArrayList<>();
     String orderId = DerivedIds.orderId(Hash128.of(placed.order));
@@ -224,7 +224,7 @@ public record OrderProgress(
     return facts;
   }
 
-  /** Without a book that is left over from a replaced variant of the order (R10). */
+  /** Without a payment record that is left over from a replaced variant of the order (R10). */
   PaymentState shownPaying() {
     return hasBook() ? paying : paying.withoutBook();
   }
@@ -285,7 +285,7 @@ public record OrderProgress(
     return isCooked ? ReservationLevel.PORTIONS : ReservationLevel.NOTHING;
   }
 
-  /** An order that stands in any list stands in one of these, under the time of its own row. */
+  /** An order that is in any list is in one of these, under the time of its own row. */
   public static List<Long> listsAtDueTime(IndexEntry order) {
     long board = Objects.requireNonNullElse(order.audience(), UNANSWERED);
     return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, board, IndexKeys.forLater(board));

@@ -195,8 +195,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * @param stage OPEN if there is no book
-   * @param isBeingTaken whether the book has decided to take its hold. The outbox then asks the
+   * @param stage OPEN if there is no payment record
+   * @param isBeingTaken whether the payment record has decided to take its hold. The outbox then asks the
    *     provider until the hold has ended
    */
   record FoundPaymentStage(ProviderStatus.Stage stage, boolean isBeingTaken) implements Answer {}

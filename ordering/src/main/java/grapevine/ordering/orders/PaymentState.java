@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param isOnline whether the order was placed to be paid online
  * @param book null before its first decision
- * @param bookHash the content hash of the book's row
+ * @param bookHash the content hash of the payment record's row
  * @param atDoor the first choice to pay at the door instead; null without one
  * @param price changes whenever the price does: the total as placed, plus a hash of each row that
  *     has shortened the order
@@ -24,7 +24,7 @@ public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtD
       Comparator.comparingLong(PayAtDoor::atMillis)
           .thenComparing(choice -> String.valueOf(choice.method()));
 
-  // The states of an order that its book has to follow. A ready order has one for each price.
+  // The states of an order that its payment record has to follow. A ready order has one for each price.
   private static final long UNDECIDED = 0;
   private static final long NOTHING_DUE = 1;
   private static final long READY = 2;
@@ -49,7 +49,7 @@ public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtD
         && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
       return new PaymentState(isOnline, book, bookHash, choice, price);
     }
-    // The reason is left out, so that the book is not behind when it is erased.
+    // The reason is left out, so that the payment record is not behind when it is erased.
     return event instanceof RemoveOrderItems shorten
         ? new PaymentState(
             isOnline,
@@ -83,7 +83,7 @@ public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtD
         : OrderStatus.AWAITING_PAYMENT;
   }
 
-  /** What the book adds to the order's history. */
+  /** What the payment record adds to the order's history. */
   Optional<Order.Event> event() {
     if (!isOnline || atDoor != null || status() == OrderStatus.AWAITING_PAYMENT) {
       return Optional.empty();
@@ -118,7 +118,7 @@ public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtD
     return orderState(status) == UNDECIDED ? null : totalPence;
   }
 
-  /** Whether the book has to be opened, or to follow the order. */
+  /** Whether the payment record has to be opened, or to follow the order. */
   boolean isBehind(OrderStatus status) {
     return isOnline && (book == null || book.decidedFor() != orderState(status));
   }

@@ -15,12 +15,12 @@ import java.util.List;
  * A stored fact: an external call that the cluster must make, such as a webhook or a payment, and its progress. It is performed at least once. A member whose lease was taken over may still be performing it, so it must be idempotent.
  *
  * @param turn how often it was taken. Only the member that took it last can end it
- * @param failures how many tries have failed in a row
+ * @param failures how many attempts have failed in a row
  * @param dueAtMillis if it is wanted, when it may be taken; if it is taken, when another member may
  *     take it over; else when it ended
  * @param takenBy the name of the member that took it last; null before that
  * @param isWantedAgain whether it was wanted anew while it was taken
- * @param note how the last try went, in words for people; null if there is nothing to say
+ * @param note how the last attempt went, in words for people; null if there is nothing to say
  */
 @JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Action(

@@ -7,7 +7,7 @@ public interface ActionPerformer {
   /**
    * @param states any thread may use them; they show at least the state in which the action was
    *     taken
-   * @param nowMillis when this try began
+   * @param nowMillis when this attempt began
    */
   Attempt perform(Action action, CommittedStateSource states, long nowMillis);
 }

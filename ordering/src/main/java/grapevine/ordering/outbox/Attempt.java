@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * The result of one attempt to perform an {@link Action}.
  *
- * @param againAtMillis when the next try is due; 0 if there is none
+ * @param againAtMillis when the next attempt is due; 0 if there is none
  * @param note as in {@link Action}
- * @param findings what the try has learned, as operations without rows. They are decided with its
+ * @param findings what the attempt has learned, as operations without rows. They are decided with its
  *     end
  */
 public record Attempt(Outcome ending, long againAtMillis, String note, List<Operation> findings) {

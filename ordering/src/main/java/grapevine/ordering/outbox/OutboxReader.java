@@ -69,7 +69,7 @@ public final class OutboxReader {
         : effects;
   }
 
-  /** How long no look is needed, unless one of the {@link #lists} changes or a try ends. */
+  /** How long no look is needed, unless one of the {@link #lists} changes or an attempt ends. */
   public long restMillis(CommittedState state, long nowMillis) throws CommittedState.Outdated {
     // Waiting for a turn or a take-over ends without any change of a list.
     boolean isWaiting = !outbox.isIdle() || taken.oldest(state, Long.MAX_VALUE).isPresent();

@@ -12,9 +12,9 @@ public interface SendCursor extends ForcedOperation {
   /** As far as each has got. */
   List<Action> actions();
 
-  /** With one of its actions in a later state, and with what its try has learned. */
+  /** With one of its actions in a later state, and with what its attempt has learned. */
   SendCursor with(Action before, Action now, List<Operation> findings);
 
-  /** Whether it may collect more before it is saved, once its tries have ended. */
+  /** Whether it may collect more before it is saved, once its attempts have ended. */
   boolean mayWait();
 }

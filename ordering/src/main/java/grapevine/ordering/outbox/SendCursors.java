@@ -126,7 +126,7 @@ final class SendCursors {
     cursors.remove(save.orderId());
   }
 
-  /** A try that is under way gets a little longer, so that it may need no fact of its own. */
+  /** An attempt that is under way gets a little longer, so that it may need no fact of its own. */
   private long keepMillis(SendCursor save, long nowMillis) {
     if (save.actions().stream()
         .anyMatch(action -> action.state() == Action.State.TAKEN || isUntried(action, nowMillis))) {

@@ -29,7 +29,7 @@ final class Discrepancies {
     return differs ? Optional.of(of(Kind.PAYMENT_DIFFERED, line)) : Optional.empty();
   }
 
-  /** Whether the line is about the payment that the book has. */
+  /** Whether the line is about the payment that the payment record has. */
   static boolean isOf(ProviderListPage.Line line, Payment paymentRecord) {
     return paymentRecord != null
         && paymentRecord.statement() != null

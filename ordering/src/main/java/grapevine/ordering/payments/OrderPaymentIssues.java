@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A stored fact: the {@link PaymentIssue}s of one order. It stays in a work list while any of them needs manual attention.
  *
- * @param restaurantId null if the book does not know the order
+ * @param restaurantId null if the payment record does not know the order
  * @param sinceMillis since when it has been listed
  * @param tickedOff the ids of the cases that somebody has dealt with
  */

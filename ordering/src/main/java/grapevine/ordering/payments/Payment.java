@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param heldAtMillis when the hold let the order into the kitchen; null if it has not
  * @param endedAtMillis when the order ended unpaid; null if it has not
  * @param decision null until the order is ready, or has come to nothing
- * @param decidedFor the state of the order that the book has last followed, as a number
+ * @param decidedFor the state of the order that the payment record has last followed, as a number
  */
 @JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Payment(
@@ -63,7 +63,7 @@ public record Payment(
         "pay-" + orderId, Task.Kind.PAYMENT, "payments/" + checkout.account(), orderId, null);
   }
 
-  /** The row is indexed under its account, so that the comparison can go through the book. */
+  /** The row is indexed under its account, so that the comparison can go through the payment record. */
   @JsonProperty
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public String audience() {

@@ -35,16 +35,16 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     REFUND_STOPPED(Source.BOOK),
     /** The food was cooked, but the money online was released or refunded. */
     NOT_PAID(Source.BOOK),
-    /** The provider has taken money that the book has released. */
+    /** The provider has taken money that the payment record has released. */
     KEPT(Source.BOOK),
     DISPUTE(Source.BOOK),
     /** The calls for this order keep failing. */
     FAILING(Source.PERFORMER),
-    /** The provider holds or has taken money, and the book has no payment for that order. */
+    /** The provider holds or has taken money, and the payment record has no payment for that order. */
     PAYMENT_UNKNOWN(Source.COMPARISON),
-    /** The same, but the book has another one. */
+    /** The same, but the payment record has another one. */
     SECOND_PAYMENT(Source.COMPARISON),
-    /** The book has a payment that the provider does not know. */
+    /** The payment record has a payment that the provider does not know. */
     PAYMENT_MISSING(Source.COMPARISON),
     /** The provider has made a refund that the restaurant has also repaid by hand. */
     REFUNDED_TWICE(Source.COMPARISON),
@@ -69,7 +69,7 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     return kind + "/" + Objects.toString(about, "") + "/" + pence;
   }
 
-  /** The cases that follow from a book alone. */
+  /** The cases that follow from a payment record alone. */
   static List<PaymentIssue> of(Payment paymentRecord) {
     String dispute = paymentRecord.statement() == null ? null : paymentRecord.statement().dispute();
     String disputed = dispute == null || OVER.contains(dispute) ? null : dispute;

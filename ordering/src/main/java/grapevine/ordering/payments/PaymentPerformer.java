@@ -89,7 +89,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
                   book.orderId(), PaymentIssue.failing(failure.getMessage()), false, nowMillis));
     }
 
-    /** Only a try that has failed leaves a note. */
+    /** Only an attempt that has failed leaves a note. */
     private Attempt recovered(Attempt attempt) {
       return action.note() == null
           ? attempt
@@ -97,7 +97,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     }
 
     /**
-     * The provider can end a hold only once. So each try has a key of its own, and an error that
+     * The provider can end a hold only once. So each attempt has a key of its own, and an error that
      * the provider has stored under an earlier key does not block it for a day.
      */
     private void settle(boolean isLate) throws PaymentProvider.Failure {

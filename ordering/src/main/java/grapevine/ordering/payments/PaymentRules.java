@@ -17,7 +17,7 @@ public record PaymentRules(ForcedState state) {
   /** Of one payment. It bounds what people ask for; automatic refunds are always made. */
   public static final int REFUNDS_MAX = 20;
 
-  /** Opens the book of an order, or lets it follow the order. */
+  /** Opens the payment record of an order, or lets it follow the order. */
   ForcedResult follow(SyncPaymentWithOrder order) {
     Optional<Payment> known = find(order.checkout().orderId());
     if (!known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))) {
@@ -25,7 +25,7 @@ public record PaymentRules(ForcedState state) {
     }
     Payment payment = known.filter(found -> found.checkout() != null).orElse(null);
     if (payment == null) {
-      // A refund by hand can come first, if the order was paid at the door while no book could
+      // A refund by hand can come first, if the order was paid at the door while no payment record could
       // open.
       payment =
           Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout())
@@ -100,7 +100,7 @@ public record PaymentRules(ForcedState state) {
     }
     Payment told = told(before, note);
     Payment after = refundingSurplus(told, note.atMillis());
-    // A try makes no refund while the book lacks one, so what still is wanted needs another try.
+    // An attempt makes no refund while the payment record lacks one, so what still is wanted needs another try.
     boolean hasWaited =
         note.statement() != null
             && before.lacksRefundOf(note.statement())
@@ -130,7 +130,7 @@ public record PaymentRules(ForcedState state) {
     return note.statement() == null ? told : told.with(refunds(payment, said, note.refused()));
   }
 
-  /** The book's refunds as the provider has them, and then those that only the provider has. */
+  /** The payment record's refunds as the provider has them, and then those that only the provider has. */
   private static List<Refund> refunds(Payment payment, ProviderStatus said, List<String> refused) {
     Map<String, Refund> all = new LinkedHashMap<>();
     Set<String> stopped = stopped(payment, said);
@@ -155,7 +155,7 @@ public record PaymentRules(ForcedState state) {
 
   /**
    * The wanted refunds that are not to be made. Whoever asked for one did not know of those that
-   * the book lacks, and may have meant one of them. An automatic one goes on while it fits: its
+   * the payment record lacks, and may have meant one of them. An automatic one goes on while it fits: its
    * call may be under way, and another in its place would double it.
    */
   private static Set<String> stopped(Payment payment, ProviderStatus said) {

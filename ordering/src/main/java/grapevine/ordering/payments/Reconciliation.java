@@ -77,7 +77,7 @@ public record Reconciliation(String account, Report last, Run running) implement
     PAYMENTS,
     REFUNDS,
     DISPUTES,
-    /** Counts the book's payments. */
+    /** Counts the payment record's payments. */
     COUNT,
     /** Asks for those that the provider's list may have lacked. */
     CHECK
@@ -85,7 +85,7 @@ public record Reconciliation(String account, Report last, Run running) implement
 
   /**
    * @param cursor where the part goes on; null at its beginning
-   * @param unlisted by bucket of order ids: the book's payments, less those that the provider has
+   * @param unlisted by bucket of order ids: the payment record's payments, less those that the provider has
    *     listed. So a run finds what the list lacks without remembering the list
    */
   public record Run(Report report, Part part, String cursor, List<Integer> unlisted) {
@@ -103,7 +103,7 @@ public record Reconciliation(String account, Report last, Run running) implement
     return new Task("compare-" + account, Task.Kind.RECONCILIATION, "comparison", account, null);
   }
 
-  /** Part of the decision that opens a book. From then on, the account is compared every day. */
+  /** Part of the decision that opens a payment record. From then on, the account is compared every day. */
   static void begin(String account, long atMillis, ForcedState state) {
     if (state.get(Action.key(task(account).id())).isEmpty()) {
       state.keep(key(account), new Reconciliation(account, null, null));

@@ -21,7 +21,7 @@ public interface ChangeListener {
 
   /**
    * @param keys the first half of the call id, the subject and the audience of every row that is
-   *     new or replaced, and the lists of open work that have changed. If there are very many, some
+   *     new or replaced, and the work lists that have changed. If there are very many, some
    *     are left out
    * @param value the timestamp of the first state that contains the changes
    */

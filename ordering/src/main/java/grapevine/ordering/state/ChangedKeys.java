@@ -48,7 +48,7 @@ public final class ChangedKeys {
     }
   }
 
-  /** Adds the key of a list of open work. */
+  /** Adds the key of a work list. */
   public void add(long list) {
     if (listener.isListening() && keys.size() < KEYS_MAX) {
       keys.add(list);

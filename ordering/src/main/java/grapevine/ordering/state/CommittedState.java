@@ -102,7 +102,7 @@ public final class CommittedState {
     return operation(Fact.callId(key)).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
   }
 
-  /** The {@link WorkListFact} that stands in a list of this state. */
+  /** The {@link WorkListFact} that is in a list of this state. */
   public <T extends WorkListFact> T fact(WorkListEntry entry, Class<T> type) throws Outdated {
     OperationRow row = operation(entry.place().callId()).orElseThrow();
     return Fact.read(row, type);
@@ -168,7 +168,7 @@ public final class CommittedState {
     return view.sequence();
   }
 
-  /** The first orders in this part of a list of open work. */
+  /** The first orders in this part of a work list. */
   public List<WorkListEntry> listed(ListRange range, int limit) throws Outdated {
     requireNotRecording();
     Map<ListCursor, WorkListChanges.Change> changes =

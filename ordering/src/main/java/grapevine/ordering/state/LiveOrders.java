@@ -59,7 +59,7 @@ public final class LiveOrders {
   }
 
   /**
-   * @param isOpen whether the order is in any list of open work
+   * @param isOpen whether the order is in any work list
    */
   public void put(CallId order, State progress, long sequence, boolean isOpen) {
     Version last = orders.policy().getIfPresentQuietly(order);

@@ -204,7 +204,7 @@ public final class RecentRows {
     return caches.values;
   }
 
-  /** What these rows have changed in the lists of open work. */
+  /** What these rows have changed in the work lists. */
   public WorkListChanges listings() {
     return listings;
   }

@@ -25,7 +25,7 @@ public interface WrittenRows {
 
   boolean isAny(RowIndex index, long key);
 
-  /** The first orders in this part of a list of open work. */
+  /** The first orders in this part of a work list. */
   List<WorkListEntry> listed(ListRange range, long limit);
 
   /** The rows of these kinds, in the sequence in which they were executed. */

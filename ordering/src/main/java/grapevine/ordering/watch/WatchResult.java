@@ -57,7 +57,7 @@ public record WatchResult(
   /**
    * The full content of an order whose current version the front end did not have.
    *
-   * @param offer null unless it stands in the list of a cell or a district
+   * @param offer null unless it is in the list of a cell or a district
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record OrderBody(

@@ -10,7 +10,8 @@ import java.time.ZoneId;
  * before. It has 23 or 25 hours when the clocks change.
  */
 public record BusinessDay(LocalDate date) {
-  private static final ZoneId LONDON = ZoneId.of("Europe/London");
+  /** The time zone of all restaurants. */
+  public static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final LocalTime START = LocalTime.of(4, 0);
 
   public static BusinessDay at(long millis) {

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
@@ -35,7 +34,6 @@ public record OpeningHours(
     List<List<Span>> week,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SpecialDate> dates,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer lastOrdersMinutes) {
-  private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final List<String> DAYS = HoursParser.DAYS;
   public static final int MINUTES_A_DAY = 24 * 60;
 
@@ -101,12 +99,12 @@ public record OpeningHours(
     private static Instant instant(LocalDate day, int minute) {
       LocalTime time = LocalTime.ofSecondOfDay(60L * (minute % MINUTES_A_DAY));
       LocalDateTime local = day.plusDays(minute / MINUTES_A_DAY).atTime(time);
-      ZoneOffsetTransition change = LONDON.getRules().getTransition(local);
+      ZoneOffsetTransition change = BusinessDay.LONDON.getRules().getTransition(local);
       // A time that the clocks skip in spring is the moment at which they skip it. Otherwise who
       // closes at 01:30 would be open longer than who closes at 02:00.
       return change != null && change.isGap()
           ? change.getInstant()
-          : local.atZone(LONDON).toInstant();
+          : local.atZone(BusinessDay.LONDON).toInstant();
     }
   }
 
@@ -196,7 +194,7 @@ public record OpeningHours(
   /** Whether orders are taken at this time. */
   public boolean isOpenAt(long atMillis) {
     Instant at = Instant.ofEpochMilli(atMillis);
-    LocalDate today = LocalDate.ofInstant(at, LONDON);
+    LocalDate today = LocalDate.ofInstant(at, BusinessDay.LONDON);
     return isOpen(today, at) || isOpen(today.minusDays(1), at);
   }
 
@@ -211,7 +209,7 @@ public record OpeningHours(
    */
   public Optional<Long> nextOpening(long atMillis) {
     Instant at = Instant.ofEpochMilli(atMillis);
-    LocalDate today = LocalDate.ofInstant(at, LONDON);
+    LocalDate today = LocalDate.ofInstant(at, BusinessDay.LONDON);
     for (int ahead = 0; ahead <= DAYS_AHEAD; ahead++) {
       LocalDate day = today.plusDays(ahead);
       Optional<Instant> opens =
@@ -231,7 +229,7 @@ public record OpeningHours(
   /** When orders end, like 22:30. Empty if none are taken now, or if they go on for 24 hours. */
   public Optional<String> openUntil(long atMillis) {
     Instant at = Instant.ofEpochMilli(atMillis);
-    LocalDate today = LocalDate.ofInstant(at, LONDON);
+    LocalDate today = LocalDate.ofInstant(at, BusinessDay.LONDON);
     Duration last = Duration.ofMinutes(lastOrdersMinutes == null ? 0 : lastOrdersMinutes);
     return Stream.of(today.minusDays(1), today, today.plusDays(1))
         .flatMap(day -> spans(day).stream().map(span -> Span.instant(day, span.closes).minus(last)))
@@ -239,7 +237,7 @@ public record OpeningHours(
         // One span may begin where another ends.
         .filter(end -> isOpenAt(atMillis) && !isOpenAt(end.toEpochMilli()))
         .min(Comparator.naturalOrder())
-        .map(end -> LocalTime.ofInstant(end, LONDON).toString());
+        .map(end -> LocalTime.ofInstant(end, BusinessDay.LONDON).toString());
   }
 
   /** The first opening of the next {@link BusinessDay}. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.mail;
 
+import grapevine.ordering.BusinessDay;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
@@ -11,7 +12,6 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.Receipt;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -36,11 +36,10 @@ public record OrderStatusText(
     String reason,
     String money,
     Receipt receipt) {
-  private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final DateTimeFormatter DAY =
-      DateTimeFormatter.ofPattern("EEEE d MMMM", Locale.UK).withZone(LONDON);
+      DateTimeFormatter.ofPattern("EEEE d MMMM", Locale.UK).withZone(BusinessDay.LONDON);
   private static final DateTimeFormatter CLOCK =
-      DateTimeFormatter.ofPattern("HH:mm", Locale.UK).withZone(LONDON);
+      DateTimeFormatter.ofPattern("HH:mm", Locale.UK).withZone(BusinessDay.LONDON);
 
   static OrderStatusText of(Order order, Receipt receipt, String phone) {
     boolean isLost = OrderStatus.namesLost(order.status());

@@ -1,12 +1,12 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.restaurants.Restaurant;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public record OrderTimeCheck(Restaurant restaurant, OrderTiming timing, SlotCapa
   private static final String WANTED_AT = "/wantedAt";
   private static final DateTimeFormatter LONDON_TIME =
       DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK)
-          .withZone(ZoneId.of("Europe/London"));
+          .withZone(BusinessDay.LONDON);
 
   /** Adds what is wrong with the time. Returns whether the restaurant cooks for this time. */
   boolean check(List<QuoteIssue> issues) {

@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * The dishes that a customer wants to order from a restaurant. Immutable: each {@code with} method returns a new basket. To order it, get a {@linkplain Grapevine#quote quote}, which also lists any problems with the basket.
+ * The dishes that a customer wants to order from a restaurant. Immutable: each {@code with} method
+ * returns a new basket. To order it, get a {@linkplain Grapevine#quote quote}, which also lists any
+ * problems with the basket.
  *
  * <pre>{@code
  * Basket.forDelivery("dh1-3le-burger", "DH1 3LE")
@@ -98,8 +100,8 @@ public final class Basket {
   }
 
   /**
-   * Sets a note for the courier or driver, of at most 500 characters. Then only the kitchen gets the
-   * other note.
+   * Sets a note for the courier or driver, of at most 500 characters. Then only the kitchen gets
+   * the other note.
    */
   public Basket withDoorNote(String note) {
     return changed(next -> next.put("doorNote", Objects.requireNonNull(note)));

@@ -1,8 +1,8 @@
 package grapevine.api;
 
 import grapevine.api.internal.CurrentSession;
-import grapevine.api.internal.FrontEndUrl;
 import grapevine.api.internal.FrontEndFailover;
+import grapevine.api.internal.FrontEndUrl;
 import grapevine.api.internal.SessionFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 import okhttp3.HttpUrl;
 
 /**
- * The settings for connecting to a cluster. Immutable: each {@code with} method returns a new instance.
+ * The settings for connecting to a cluster. Immutable: each {@code with} method returns a new
+ * instance.
  *
  * <pre>{@code
  * Grapevine.connect(

@@ -41,8 +41,9 @@ public final class Dish extends Document {
   }
 
   /**
- * A group of choices for a dish, such as side dishes. The customer selects between {@link #min} and {@link #max} of them.
- */
+   * A group of choices for a dish, such as side dishes. The customer selects between {@link #min}
+   * and {@link #max} of them.
+   */
   public static final class Option extends Document {
     private Option(JsonNode json) {
       super(json);

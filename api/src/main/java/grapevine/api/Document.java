@@ -9,7 +9,9 @@ import java.util.function.Function;
 import java.util.stream.StreamSupport;
 
 /**
- * The base class of the immutable JSON objects that the API returns. The subclasses are not records, so that later releases can add fields: a new field would change a record's constructor and patterns.
+ * The base class of the immutable JSON objects that the API returns. The subclasses are not
+ * records, so that later releases can add fields: a new field would change a record's constructor
+ * and patterns.
  */
 abstract class Document {
   private final JsonNode json;

@@ -50,7 +50,8 @@ import okhttp3.HttpUrl;
  *
  * <p>Thread-safe: all threads that use the same object are the same user. A program that serves
  * several users needs an object for each. Calls block until there is a response, and throw {@link
- * GrapevineException} if there is none or if it is an error. Retries and fail-overs are logged by the {@link System.Logger} {@code grapevine.api}.
+ * GrapevineException} if there is none or if it is an error. Retries and fail-overs are logged by
+ * the {@link System.Logger} {@code grapevine.api}.
  */
 public final class Grapevine implements AutoCloseable {
   static final System.Logger LOGGER = System.getLogger("grapevine.api");
@@ -111,8 +112,8 @@ public final class Grapevine implements AutoCloseable {
    * Orders what was quoted, at this price. It is safe to call this again with the same quote, such
    * as after {@code OUTCOME_UNKNOWN}: that returns the same order.
    *
-   * @throws GrapevineException with {@code PRICE_CHANGED} if the price has changed, and with
-   *     {@code NOT_ORDERABLE} if the quote has issues
+   * @throws GrapevineException with {@code PRICE_CHANGED} if the price has changed, and with {@code
+   *     NOT_ORDERABLE} if the quote has issues
    */
   public Order place(Quote quote) {
     return place(quote, quote.key());
@@ -219,7 +220,8 @@ public final class Grapevine implements AutoCloseable {
    * @param claimed gets the courier's own deliveries
    */
   public Subscription followDeliveries(Watcher<List<Order>> offers, Watcher<List<Order>> claimed) {
-    return watch(offers, WatchTarget.offers(pagesTo(offers)), WatchTarget.claimed(pagesTo(claimed)));
+    return watch(
+        offers, WatchTarget.offers(pagesTo(offers)), WatchTarget.claimed(pagesTo(claimed)));
   }
 
   /** The same with only the offers near a postcode, the nearest first. Needs feature level 6. */
@@ -243,7 +245,9 @@ public final class Grapevine implements AutoCloseable {
   public Subscription followDeliveriesIn(
       String districts, Watcher<List<Order>> offers, Watcher<List<Order>> claimed) {
     return watch(
-        offers, WatchTarget.offersIn(districts, pagesTo(offers)), WatchTarget.claimed(pagesTo(claimed)));
+        offers,
+        WatchTarget.offersIn(districts, pagesTo(offers)),
+        WatchTarget.claimed(pagesTo(claimed)));
   }
 
   /** The kitchen of a restaurant, for its owner. */

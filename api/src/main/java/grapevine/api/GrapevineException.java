@@ -5,7 +5,10 @@ import grapevine.api.internal.RequestFailed;
 import java.util.Optional;
 
 /**
- * Thrown when a call has failed at every front end that could have answered it. Programs should check {@link #code()}, which matches the code in the HTTP API's <a href="https://www.rfc-editor.org/rfc/rfc9457">problem documents</a>. The message is meant for display.
+ * Thrown when a call has failed at every front end that could have answered it. Programs should
+ * check {@link #code()}, which matches the code in the HTTP API's <a
+ * href="https://www.rfc-editor.org/rfc/rfc9457">problem documents</a>. The message is meant for
+ * display.
  */
 public final class GrapevineException extends RuntimeException {
   private static final long serialVersionUID = 1L;

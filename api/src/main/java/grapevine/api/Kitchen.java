@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The kitchen operations of one restaurant, whose owner must be {@linkplain Grapevine#logIn logged in}. Every command is idempotent. Thread-safe.
+ * The kitchen operations of one restaurant, whose owner must be {@linkplain Grapevine#logIn logged
+ * in}. Every command is idempotent. Thread-safe.
  */
 public final class Kitchen {
   private final Grapevine grapevine;

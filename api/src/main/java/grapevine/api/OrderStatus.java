@@ -2,9 +2,7 @@ package grapevine.api;
 
 import java.util.Arrays;
 
-/**
- * The status of an order. Later releases can add statuses.
- */
+/** The status of an order. Later releases can add statuses. */
 public enum OrderStatus {
   /** The restaurant has not answered yet. */
   PLACED,

@@ -3,9 +3,7 @@ package grapevine.api;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * How a customer pays. Later releases can add payment methods.
- */
+/** How a customer pays. Later releases can add payment methods. */
 public enum PaymentMethod {
   /** In cash, at the door or the counter. */
   CASH,

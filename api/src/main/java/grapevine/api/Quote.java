@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The price of a basket. A quote creates at most one order, however often it is {@linkplain Grapevine#place placed}. To order the same basket again, get a new quote.
+ * The price of a basket. A quote creates at most one order, however often it is {@linkplain
+ * Grapevine#place placed}. To order the same basket again, get a new quote.
  */
 public final class Quote extends Document {
   private final Basket basket;

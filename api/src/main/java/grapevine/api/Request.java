@@ -16,9 +16,9 @@ import okhttp3.MediaType;
 import okhttp3.RequestBody;
 
 /**
- * A request to the HTTP API, for endpoints that {@link Grapevine} has no method for. Every front end
- * lists the endpoints at {@code /openapi.json}. Immutable: each {@code with} method returns
- * a new request.
+ * A request to the HTTP API, for endpoints that {@link Grapevine} has no method for. Every front
+ * end lists the endpoints at {@code /openapi.json}. Immutable: each {@code with} method returns a
+ * new request.
  *
  * <pre>{@code
  * grapevine.send(Request.get("/v1/notices").withParameter("limit", "10"));
@@ -27,7 +27,8 @@ import okhttp3.RequestBody;
  *         .withJson("{\"text\": \"I am at the back door.\"}"));
  * }</pre>
  *
- * <p>A write request is applied at most once, however often it is sent. To repeat the action, create a new request.
+ * <p>A write request is applied at most once, however often it is sent. To repeat the action,
+ * create a new request.
  */
 public final class Request {
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -3,7 +3,8 @@ package grapevine.api;
 import grapevine.api.internal.Answer;
 
 /**
- * A successful response from the HTTP API. An error response is thrown as a {@link GrapevineException}.
+ * A successful response from the HTTP API. An error response is thrown as a {@link
+ * GrapevineException}.
  */
 public final class Response {
   private final Answer answer;

@@ -20,9 +20,7 @@ import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Threads that share a client share one session, and each thread still reads its own writes.
- */
+/** Threads that share a client share one session, and each thread still reads its own writes. */
 class ManyThreadsTest {
   private static final int THREADS = 20;
   private static final int TOKENS_MAX = 8;

@@ -19,9 +19,7 @@ import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * The library's guarantees, in the order in which {@link Grapevine} lists them.
- */
+/** The library's guarantees, in the order in which {@link Grapevine} lists them. */
 class PromisesTest {
   @RegisterExtension private final TwoFrontEnds cluster = new TwoFrontEnds();
 

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * OkHttp automatically resends a write when a reused connection breaks.
- */
+/** OkHttp automatically resends a write when a reused connection breaks. */
 class ResentWriteTest {
   @RegisterExtension private final TwoFrontEnds cluster = new TwoFrontEnds();
 

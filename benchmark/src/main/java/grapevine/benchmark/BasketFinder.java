@@ -15,7 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds baskets of dishes that the cluster currently accepts as orders, in the same way as a customer would. */
+/**
+ * Finds baskets of dishes that the cluster currently accepts as orders, in the same way as a
+ * customer would.
+ */
 record BasketFinder(FrontEndApi api, String frontEnd, String postcode) {
   private static final int RESTAURANTS_MAX = 5;
   private static final int LINES = 2;

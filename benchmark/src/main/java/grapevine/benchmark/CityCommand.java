@@ -140,7 +140,8 @@ public final class CityCommand implements Callable<Integer> {
   }
 
   private Map<String, Object> measure(FrontEndApi api, String name, String question) {
-    String url = frontEnd + "/v1/restaurants?postcode=" + encoded(SyntheticCity.POSTCODE) + question;
+    String url =
+        frontEnd + "/v1/restaurants?postcode=" + encoded(SyntheticCity.POSTCODE) + question;
     FrontEndApi.Caller customer = api.new Caller(null);
     long[] nanos = new long[requests];
     int items = 0;

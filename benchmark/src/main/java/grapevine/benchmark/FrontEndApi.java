@@ -1,8 +1,8 @@
 package grapevine.benchmark;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

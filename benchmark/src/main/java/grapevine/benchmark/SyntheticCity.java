@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Generates fictional restaurants around one postcode. The same restaurant number always produces the same restaurant.
+ * Generates fictional restaurants around one postcode. The same restaurant number always produces
+ * the same restaurant.
  *
  * @param dishes how many each restaurant has
  */

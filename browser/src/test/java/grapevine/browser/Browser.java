@@ -32,7 +32,11 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
-/** A headless Chromium for the exclusive use of one test, with empty storage. Methods that look for an element wait until it appears. The methods that find, click and type take a CSS selector, or an XPath that begins with two slashes. */
+/**
+ * A headless Chromium for the exclusive use of one test, with empty storage. Methods that look for
+ * an element wait until it appears. The methods that find, click and type take a CSS selector, or
+ * an XPath that begins with two slashes.
+ */
 final class Browser implements AutoCloseable {
   static final Dimension PHONE = new Dimension(390, 844);
   static final Dimension DESK = new Dimension(1280, 900);

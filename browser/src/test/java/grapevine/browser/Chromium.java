@@ -13,7 +13,12 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** A pool of running Chromium browsers, because starting one takes longer than most tests. Each test gets a new tab, without the cookies, storage and log of the previous test. The environment variables CHROMIUM and CHROMEDRIVER give the paths of the programs if they are not where Debian puts them. */
+/**
+ * A pool of running Chromium browsers, because starting one takes longer than most tests. Each test
+ * gets a new tab, without the cookies, storage and log of the previous test. The environment
+ * variables CHROMIUM and CHROMEDRIVER give the paths of the programs if they are not where Debian
+ * puts them.
+ */
 final class Chromium {
   private static final Queue<ChromeDriver> IDLE = new ConcurrentLinkedQueue<>();
 

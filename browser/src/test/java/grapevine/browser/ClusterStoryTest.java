@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the cluster page's guided tour from the first step to the last, on a real cluster with injected faults. */
+/**
+ * Runs the cluster page's guided tour from the first step to the last, on a real cluster with
+ * injected faults.
+ */
 class ClusterStoryTest {
   private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the messages that customers see when no restaurant delivers to them, or a restaurant is closed. */
+/**
+ * Checks the messages that customers see when no restaurant delivers to them, or a restaurant is
+ * closed.
+ */
 class CustomerFindsTest {
   /** The answer of a cluster without invented restaurants, for a town where nobody cooks. */
   private static final String EMPTY_TOWN =

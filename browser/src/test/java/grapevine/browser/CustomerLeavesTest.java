@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the pages when a customer abandons a view, a dialog, an order or a session part-way through. */
+/**
+ * Checks the pages when a customer abandons a view, a dialog, an order or a session part-way
+ * through.
+ */
 class CustomerLeavesTest {
   /** From now on, calls whose URL contains the argument are never answered and ignore aborts. */
   private static final String HANG =

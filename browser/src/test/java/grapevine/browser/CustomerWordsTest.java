@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The customer and courier pages show only accurate messages, and offer only choices that the API would accept. */
+/**
+ * The customer and courier pages show only accurate messages, and offer only choices that the API
+ * would accept.
+ */
 class CustomerWordsTest {
   @TempDir static Path folder;
 

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the owner, customer and courier pages in a town whose postcodes have no known coordinates. */
+/**
+ * Tests the owner, customer and courier pages in a town whose postcodes have no known coordinates.
+ */
 class DistrictsPageTest {
   @TempDir static Path folder;
 

@@ -148,7 +148,8 @@ class FirstDayTest {
     customer.awaitText("#status", "On its way");
     driver.awaitText("#mine", "On its way");
     assertThat(driver.text("#mine"))
-        .contains("1 North Road, LS7 3PD", "Delivery instructions: Gate code 4711", "To pay: \u00a310.00")
+        .contains(
+            "1 North Road, LS7 3PD", "Delivery instructions: Gate code 4711", "To pay: \u00a310.00")
         .doesNotContain("Extra gravy");
     driver.picture("owners-driver");
     driver.click(Workers.press(order, "deliver"));

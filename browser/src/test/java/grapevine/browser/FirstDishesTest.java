@@ -12,7 +12,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures how soon a long menu appears and responds to taps on a slow network. It asserts no time limit, because times depend on the machine. Runs only with {@code -Dgrapevine.times=FILE}. */
+/**
+ * Measures how soon a long menu appears and responds to taps on a slow network. It asserts no time
+ * limit, because times depend on the machine. Runs only with {@code -Dgrapevine.times=FILE}.
+ */
 @EnabledIfSystemProperty(named = "grapevine.times", matches = ".+")
 class FirstDishesTest {
   private static final int VISITS = 5;

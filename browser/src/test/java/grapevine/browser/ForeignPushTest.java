@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that an independent library, {@code http_ece}, can decrypt our push messages. The test is in this module because it needs npm. */
+/**
+ * Checks that an independent library, {@code http_ece}, can decrypt our push messages. The test is
+ * in this module because it needs npm.
+ */
 class ForeignPushTest {
   @TempDir Path folder;
   @AutoClose private PushService service;

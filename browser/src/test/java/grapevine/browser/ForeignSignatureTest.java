@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares our signatures with those of an independent implementation, Vercel's {@code emulate}. The test is in this module because it needs npm. */
+/**
+ * Compares our signatures with those of an independent implementation, Vercel's {@code emulate}.
+ * The test is in this module because it needs npm.
+ */
 class ForeignSignatureTest {
   private static final String SECRET = "whsec_5ec2e7";
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
-/** The kitchen page shows accurate and complete order details, on the screen and on printed tickets. */
+/**
+ * The kitchen page shows accurate and complete order details, on the screen and on printed tickets.
+ */
 class KitchenNewsTest {
   /** What a roll of 58 mm can print, in CSS pixels. */
   private static final Dimension ROLL = new Dimension(181, 700);

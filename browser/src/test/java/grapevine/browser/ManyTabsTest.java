@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tabs of a browser share one event stream. The pages are loaded as on a local network without TLS, where browsers offer fewer APIs. */
+/**
+ * The tabs of a browser share one event stream. The pages are loaded as on a local network without
+ * TLS, where browsers offer fewer APIs.
+ */
 class ManyTabsTest {
   private static final int TABS = 10;
   private static final int WATCHES_MAX = 16;

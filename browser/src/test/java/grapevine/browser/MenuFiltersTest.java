@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.Json;
-import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.DishSizes;
+import grapevine.ordering.restaurants.Menu;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a menu's search and filters, and checks that the server and the browser render the same menu markup. */
+/**
+ * Tests a menu's search and filters, and checks that the server and the browser render the same
+ * menu markup.
+ */
 class MenuFiltersTest {
   private static final String FILE =
       """

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Tests the operator's everyday tasks on the office page, and the single-use links that they create. */
+/**
+ * Tests the operator's everyday tasks on the office page, and the single-use links that they
+ * create.
+ */
 class OfficePageTest {
   @TempDir static Path folder;
 

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** An operator handles personal data requests, sets the retention period and reads the audit log. */
+/**
+ * An operator handles personal data requests, sets the retention period and reads the audit log.
+ */
 class OfficePrivacyTest {
   /** An account's erasure alone waits ten seconds for its sessions. */
   private static final Duration ERASED_MAX = Duration.ofSeconds(90);

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Runs the pages without TLS, in a Chromium from which the features that Safari 15.0 lacks have been removed. */
+/**
+ * Runs the pages without TLS, in a Chromium from which the features that Safari 15.0 lacks have
+ * been removed.
+ */
 class OldBrowserTest {
   private static final String AS_SAFARI_15 =
       """

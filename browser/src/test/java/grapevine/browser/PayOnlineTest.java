@@ -15,7 +15,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Tests online payment, using the fake Stripe server's checkout page and Stripe's real client library. */
+/**
+ * Tests online payment, using the fake Stripe server's checkout page and Stripe's real client
+ * library.
+ */
 class PayOnlineTest {
   /** The next refund reaches the cluster, and its answer is lost. */
   private static final String LOSE_ANSWER =
@@ -199,7 +202,8 @@ class PayOnlineTest {
     Customer.toCheckout(customer);
     Customer.sayWhere(customer);
     customer.click("input[value=ONLINE]");
-    customer.awaitText("#how-to-pay", "a hold on your card now, and charge it when your food is ready");
+    customer.awaitText(
+        "#how-to-pay", "a hold on your card now, and charge it when your food is ready");
 
     customer.picture("pay-checkout");
     customer.stopTimers(Customer.PAYING_MILLIS);
@@ -235,7 +239,8 @@ class PayOnlineTest {
     worker.awaitText("[data-opened]", "(was ");
     long pence =
         Workers.seen(home, order, Workers.session(home, "Olga")).path("totalPence").asLong();
-    customer.awaitText("#how-to-pay", "Only " + pounds(pence) + " will be charged when your food is ready");
+    customer.awaitText(
+        "#how-to-pay", "Only " + pounds(pence) + " will be charged when your food is ready");
     worker.click(Workers.pressOpened(order, "prepare"));
     worker.click(Workers.pressOpened(order, "ready"));
     customer.awaitText("#how-to-pay", "Paid online: " + pounds(pence));

@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the tel: links that the pages build from phone numbers typed as free text. Node.js runs the pages' own code. */
+/**
+ * Checks the tel: links that the pages build from phone numbers typed as free text. Node.js runs
+ * the pages' own code.
+ */
 class PhoneLinkTest {
   private static final Path CODE = Path.of("../frontend/src/main/resources/web/shared/phone.js");
 

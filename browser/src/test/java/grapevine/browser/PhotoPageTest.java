@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An owner uploads photos of dishes on a phone. Chromium encodes the image files, so the server is tested with images that Java did not write. */
+/**
+ * An owner uploads photos of dishes on a phone. Chromium encodes the image files, so the server is
+ * tested with images that Java did not write.
+ */
 class PhotoPageTest {
   private static final String PAINT =
       """

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests online payment in the playground. It is separate from {@link PayOnlineTest}, because a playground uses the production timeouts. */
+/**
+ * Tests online payment in the playground. It is separate from {@link PayOnlineTest}, because a
+ * playground uses the production timeouts.
+ */
 class PlaygroundPayTest {
   @TempDir static Path folder;
 

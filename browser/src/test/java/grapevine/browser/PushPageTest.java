@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests push notifications, from turning them on to showing one. The browser subscribes at the test's own push service, and the test passes each decrypted message to the real service worker. */
+/**
+ * Tests push notifications, from turning them on to showing one. The browser subscribes at the
+ * test's own push service, and the test passes each decrypted message to the real service worker.
+ */
 class PushPageTest {
   /** Chromium numbers its workers' registrations from 0, and ignores a number that is not there. */
   private static final int REGISTRATIONS_MAX = 32;

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the set-up wizard, with interruptions, from an empty cluster to a restaurant that takes orders. */
+/**
+ * Runs the set-up wizard, with interruptions, from an empty cluster to a restaurant that takes
+ * orders.
+ */
 class SetUpPageTest {
   @TempDir static Path folder;
 

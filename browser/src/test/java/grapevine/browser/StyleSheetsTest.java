@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A page's style sheet may adjust a shared CSS class in a context, but must not reuse the class name for something else. */
+/**
+ * A page's style sheet may adjust a shared CSS class in a context, but must not reuse the class
+ * name for something else.
+ */
 class StyleSheetsTest {
   private static final Path WEB = Path.of("../frontend/src/main/resources/web");
   private static final Path SHARED = WEB.resolve("grapevine.css");

@@ -6,9 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Commands that change a restaurant's settings list the orders that the change affects.
- */
+/** Commands that change a restaurant's settings list the orders that the change affects. */
 class AffectedOrdersCommandsTest extends ClientTestBase {
   private static final String SUNDAY =
       "{\"id\":\"o-77\",\"number\":\"KD 471\",\"wantedAt\":\"2027-07-04T18:00:00Z\"}";

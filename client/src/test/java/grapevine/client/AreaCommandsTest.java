@@ -75,7 +75,8 @@ class AreaCommandsTest extends ClientTestBase {
   void an_empty_area_is_named_with_its_default_distance() {
     client.respond(NONE);
     assertThat(deliveries("--postcode|dh1 3le")).isZero();
-    assertThat(client.out).contains("No deliveries are waiting for a courier within 5.0 km of DH1 3LE.");
+    assertThat(client.out)
+        .contains("No deliveries are waiting for a courier within 5.0 km of DH1 3LE.");
   }
 
   @Test

@@ -27,9 +27,7 @@ import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A live view ends correctly when its event stream is rejected while the user is idle.
- */
+/** A live view ends correctly when its event stream is rejected while the user is idle. */
 class ConsoleEndTest extends ClientTestBase {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 

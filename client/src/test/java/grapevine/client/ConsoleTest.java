@@ -177,7 +177,8 @@ class ConsoleTest extends ClientTestBase {
     String words = "claim 1\ndeliver 1\nagain\nagain\nq\n";
     assertThat(client.run(url(client.first), words, "courier")).isZero();
     assertThat(keys).hasSize(3).containsOnly(keys.get(0));
-    assertThat(client.out).contains(keys.get(0), "to retry it first", "There is no command to retry.");
+    assertThat(client.out)
+        .contains(keys.get(0), "to retry it first", "There is no command to retry.");
   }
 
   @Test

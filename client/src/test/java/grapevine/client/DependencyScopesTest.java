@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * If a module declares a library with test scope, Maven also removes it from the runtime class path of the modules that it depends on. Tests see all libraries and never notice, but the packaged program would fail.
+ * If a module declares a library with test scope, Maven also removes it from the runtime class path
+ * of the modules that it depends on. Tests see all libraries and never notice, but the packaged
+ * program would fail.
  */
 class DependencyScopesTest {
   private static final Pattern DEPENDENCY =

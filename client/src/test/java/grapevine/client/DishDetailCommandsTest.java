@@ -9,9 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Typed dish options, dates and distances are converted to the right API requests.
- */
+/** Typed dish options, dates and distances are converted to the right API requests. */
 class DishDetailCommandsTest extends ClientTestBase {
   @BeforeEach
   void start() {

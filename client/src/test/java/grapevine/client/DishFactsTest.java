@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * How dish details, allergens and closed restaurants are shown to customers.
- */
+/** How dish details, allergens and closed restaurants are shown to customers. */
 class DishFactsTest extends ClientTestBase {
   private static final String PIE =
       """
@@ -60,9 +58,10 @@ class DishFactsTest extends ClientTestBase {
 
   @Test
   void a_line_of_a_basket_has_the_allergens_of_dish_and_choices() {
-    client.respond(ApiBodies.QUOTE.replace(
-                    "\"linePence\"",
-                    "\"diet\":[\"halal\"],\"allergens\":[\"milk\",\"nuts\"],\"linePence\""));
+    client.respond(
+        ApiBodies.QUOTE.replace(
+            "\"linePence\"",
+            "\"diet\":[\"halal\"],\"allergens\":[\"milk\",\"nuts\"],\"linePence\""));
     assertThat(client.runFirst("quote", "r-1", "--collection", "--item", "i-3")).isZero();
     assertThat(client.out).contains("     halal; allergens: milk, nuts");
     client.respond(ApiBodies.ORDER);

@@ -135,8 +135,9 @@ class KitchenCommandsTest extends ClientTestBase {
 
   @Test
   void a_reason_is_shown_with_its_event() {
-    client.respond(ApiBodies.ORDER.replace(
-                    "\"by\":\"customer\"", "\"by\":\"customer\",\"reason\":\"too\\u0007 late\""));
+    client.respond(
+        ApiBodies.ORDER.replace(
+            "\"by\":\"customer\"", "\"by\":\"customer\",\"reason\":\"too\\u0007 late\""));
     assertThat(client.runFirst("show", "o-77")).isZero();
     assertThat(client.out).contains("\"too").doesNotContain("\u0007");
   }

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * No dependency has a known security vulnerability. The test needs no network.
- */
+/** No dependency has a known security vulnerability. The test needs no network. */
 class KnownFaultsTest {
   private record Fault(String library, String from, String fixed, String advisory) {
     boolean isIn(String version) {

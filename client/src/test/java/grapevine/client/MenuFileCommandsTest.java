@@ -17,9 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The commands that import and export menu files.
- */
+/** The commands that import and export menu files. */
 class MenuFileCommandsTest extends ClientTestBase {
   private static final ByteString FILE = ByteString.decodeHex("ff00feefbbbf0a");
   private static final String UNDERSTOOD =
@@ -130,8 +128,9 @@ class MenuFileCommandsTest extends ClientTestBase {
 
   @Test
   void an_import_changes_the_menu_and_can_be_repeated() throws Exception {
-    client.respond("{\"restaurantId\":\"r-1\",\"added\":7,\"changed\":2,\"removed\":1,\"unchanged\":0,"
-                    + "\"left\":[{\"row\":9,\"name\":\"Roast\",\"reason\":\"PRICE_UNCLEAR\"}]}");
+    client.respond(
+        "{\"restaurantId\":\"r-1\",\"added\":7,\"changed\":2,\"removed\":1,\"unchanged\":0,"
+            + "\"left\":[{\"row\":9,\"name\":\"Roast\",\"reason\":\"PRICE_UNCLEAR\"}]}");
     String[] command = {
       "dish", "import", "r-1", menu.toString(), "--prices", "pence", "--replace", "--key", "k-1"
     };

@@ -71,8 +71,7 @@ class MessageCommandsTest extends ClientTestBase {
     var first = client.first.takeRequest();
     assertThat(first.getMethod() + " " + first.getTarget()).isEqualTo("PUT /v1/orders/o-7/review");
     assertThat(first.getBody().utf8()).isEqualTo("{\"stars\":4}");
-    assertThat(client.nextBody())
-        .isEqualTo("{\"stars\":4,\"text\":\"Hot and on time\"}");
+    assertThat(client.nextBody()).isEqualTo("{\"stars\":4,\"text\":\"Hot and on time\"}");
   }
 
   @ParameterizedTest

@@ -9,9 +9,7 @@ import grapevine.client.text.OrderText;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 
-/**
- * Scheduled orders, notes on dishes, and removing dishes from an order.
- */
+/** Scheduled orders, notes on dishes, and removing dishes from an order. */
 class OrdersForLaterCommandsTest extends ClientTestBase {
   private static final String SLOTS =
       "\"slots\":[{\"at\":\"2020-01-01T18:30:00Z\"},{\"at\":\"2020-01-01T18:45:00Z\"}]";

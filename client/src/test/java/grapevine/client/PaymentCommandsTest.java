@@ -12,9 +12,7 @@ import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Payments, refunds and payment methods in the terminal.
- */
+/** Payments, refunds and payment methods in the terminal. */
 class PaymentCommandsTest extends ClientTestBase {
   private static final String PAGE = "https://pay.invalid/c/" + "x".repeat(120);
   private static final String WAITING =

@@ -1,6 +1,5 @@
 package grapevine.client;
 
-import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,9 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Exporting and erasing a person's data.
- */
+/** Exporting and erasing a person's data. */
 class PersonalDataCommandsTest extends ClientTestBase {
   private static final String GUEST = "{\"customerId\":\"g-1\",\"account\":null}";
   private static final String ANN = "{\"customerId\":\"g-1\",\"account\":{\"name\":\"Ann\"}}";
@@ -109,7 +106,8 @@ class PersonalDataCommandsTest extends ClientTestBase {
   void an_operator_who_erases_somebody_else_is_not_forgotten() throws Exception {
     client.respond(COMPLETE);
     assertThat(erase("", "--order", "o-1", "--order", "o-2", "--whole-customer", "--yes")).isZero();
-    assertThat(client.nextBody()).isEqualTo("{\"orderIds\":[\"o-1\",\"o-2\"],\"wholeCustomer\":true}");
+    assertThat(client.nextBody())
+        .isEqualTo("{\"orderIds\":[\"o-1\",\"o-2\"],\"wholeCustomer\":true}");
     assertThat(Files.readString(client.session)).contains("guest-1");
     assertThat(history).exists();
   }

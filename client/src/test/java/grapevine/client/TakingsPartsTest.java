@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/**
- * The lines of the takings report add up to its total.
- */
+/** The lines of the takings report add up to its total. */
 class TakingsPartsTest extends ClientTestBase {
   private void show(String serviceFees) {
     String takings =

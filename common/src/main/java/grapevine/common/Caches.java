@@ -5,7 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.function.ToIntFunction;
 
 /**
- * Creates thread-safe caches of limited size. A full cache keeps its most frequently used entries, so it may evict a new entry immediately. Use these caches only for values that can be recomputed, and {@link LruMaps} for rate limits and other state.
+ * Creates thread-safe caches of limited size. A full cache keeps its most frequently used entries,
+ * so it may evict a new entry immediately. Use these caches only for values that can be recomputed,
+ * and {@link LruMaps} for rate limits and other state.
  */
 public final class Caches {
   private Caches() {}

@@ -1,6 +1,9 @@
 package grapevine.common;
 
-/** Thrown by a record's constructor when a field is invalid. The exception names the field, so that the error response can too. */
+/**
+ * Thrown by a record's constructor when a field is invalid. The exception names the field, so that
+ * the error response can too.
+ */
 public final class InvalidFieldException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 
 /**
- * Thrown for input that is not valid JSON of the expected shape. {@link #code()} is one of the HTTP API's problem codes, and
- * {@link #pointer()} is a JSON pointer to the invalid value. The message never repeats the value, which may
- * be private.
+ * Thrown for input that is not valid JSON of the expected shape. {@link #code()} is one of the HTTP
+ * API's problem codes, and {@link #pointer()} is a JSON pointer to the invalid value. The message
+ * never repeats the value, which may be private.
  */
 public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -37,7 +37,8 @@ public final class InvalidJsonException extends RuntimeException {
   }
 
   static InvalidJsonException nullDocument() {
-    return new InvalidJsonException("FIELD_INVALID", "", "the document is null; send a JSON object");
+    return new InvalidJsonException(
+        "FIELD_INVALID", "", "the document is null; send a JSON object");
   }
 
   static InvalidJsonException because(JsonProcessingException e) {
@@ -46,7 +47,8 @@ public final class InvalidJsonException extends RuntimeException {
       return new InvalidJsonException("UNKNOWN_FIELD", pointerOf(unknown), detail);
     }
     if (e instanceof InvalidFormatException invalid) {
-      return new InvalidJsonException("FIELD_INVALID", pointerOf(invalid), "not " + expected(invalid));
+      return new InvalidJsonException(
+          "FIELD_INVALID", pointerOf(invalid), "not " + expected(invalid));
     }
     // Jackson has no exception of its own for text after the value.
     boolean isTrailing = e.getOriginalMessage().startsWith("Trailing token");
@@ -59,11 +61,13 @@ public final class InvalidJsonException extends RuntimeException {
       // Thrown by one of our record constructors, whose messages are written for the client.
       String detail =
           refused instanceof IllegalArgumentException ? refused.getMessage() : "a value is missing";
-      String field = refused instanceof InvalidFieldException wrong ? '/' + escaped(wrong.field()) : "";
+      String field =
+          refused instanceof InvalidFieldException wrong ? '/' + escaped(wrong.field()) : "";
       return new InvalidJsonException("FIELD_INVALID", pointerOf(mapping) + field, detail);
     }
     if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty() && isNumber(e)) {
-      return new InvalidJsonException("FIELD_INVALID", pointerOf(mapping), "the number is too large");
+      return new InvalidJsonException(
+          "FIELD_INVALID", pointerOf(mapping), "the number is too large");
     }
     return new InvalidJsonException(
         "MALFORMED_JSON",

@@ -14,9 +14,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The only place where Jackson is configured. Parsing is deliberately strict: unknown and duplicate fields,
- * nulls and strings in place of numbers, and trailing text are refused. Records are written in the
- * order of their components, so equal values have equal bytes.
+ * The only place where Jackson is configured. Parsing is deliberately strict: unknown and duplicate
+ * fields, nulls and strings in place of numbers, and trailing text are refused. Records are written
+ * in the order of their components, so equal values have equal bytes.
  */
 public final class Json {
   /**
@@ -68,7 +68,8 @@ public final class Json {
   }
 
   /**
-   * Reads exactly one value. Anything else throws a {@link InvalidJsonException} that says where and why.
+   * Reads exactly one value. Anything else throws a {@link InvalidJsonException} that says where
+   * and why.
    */
   public static <T> T read(byte[] json, Class<T> type) {
     return read(STRICT, json, type);

@@ -5,7 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Creates maps of limited size that evict the least recently used entry. Unlike {@link Caches}, these maps never evict a new entry, so a flood of other keys cannot easily reset a rate limit.
+ * Creates maps of limited size that evict the least recently used entry. Unlike {@link Caches},
+ * these maps never evict a new entry, so a flood of other keys cannot easily reset a rate limit.
  */
 public final class LruMaps {
   private LruMaps() {}

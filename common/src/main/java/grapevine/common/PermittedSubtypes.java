@@ -1,13 +1,15 @@
 package grapevine.common;
 
-import java.util.List;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.List;
 
 /**
- * Takes the place of {@code sealed} for an interface whose records are in several packages. The permitted subtypes are the interface's nested classes, the classes that the named service lists, and, recursively, their own permitted subtypes.
+ * Takes the place of {@code sealed} for an interface whose records are in several packages. The
+ * permitted subtypes are the interface's nested classes, the classes that the named service lists,
+ * and, recursively, their own permitted subtypes.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Chooses which member performs a task that only one member should perform, without any coordination. Rendezvous hashing ranks the members for each task. Processes with the same member list compute the same ranking, tasks are spread evenly, and when a member leaves, only its tasks move.
+ * Chooses which member performs a task that only one member should perform, without any
+ * coordination. Rendezvous hashing ranks the members for each task. Processes with the same member
+ * list compute the same ranking, tasks are spread evenly, and when a member leaves, only its tasks
+ * move.
  *
  * @param purpose separates different kinds of work that have the same key
  * @param graceMillis how long each member waits for the one before it

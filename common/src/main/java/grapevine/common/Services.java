@@ -11,6 +11,10 @@ public final class Services {
     return ServiceLoader.load(service, service.getClassLoader())
         .findFirst()
         .orElseThrow(
-            () -> new IllegalStateException("no implementation of " + service.getName() + " is on the class path; build again"));
+            () ->
+                new IllegalStateException(
+                    "no implementation of "
+                        + service.getName()
+                        + " is on the class path; build again"));
   }
 }

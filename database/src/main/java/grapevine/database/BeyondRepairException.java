@@ -1,7 +1,9 @@
 package grapevine.database;
 
 /**
- * Thrown when the damaged part of the database may contain records that only this replica manager had. Replacing the database with a peer's snapshot could lose those records, so the database is left unchanged.
+ * Thrown when the damaged part of the database may contain records that only this replica manager
+ * had. Replacing the database with a peer's snapshot could lose those records, so the database is
+ * left unchanged.
  */
 public final class BeyondRepairException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -10,6 +12,7 @@ public final class BeyondRepairException extends RuntimeException {
     super(
         "the database is damaged and cannot be repaired from a peer: "
             + what
-            + "; keep the data directory for inspection and let the other members continue " + "without this one");
+            + "; keep the data directory for inspection and let the other members continue "
+            + "without this one");
   }
 }

@@ -8,10 +8,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * the disk. It grows by adding a filter of twice the size, so no call id has to be read again. Call
  * ids are already hashes, so the filter uses their bits directly.
  *
- * <p>Reading all call ids would slow down startup, so the filter loads them from disk in parts, in the order of
- * their index. The filter answers only for the range that is loaded.
+ * <p>Reading all call ids would slow down startup, so the filter loads them from disk in parts, in
+ * the order of their index. The filter answers only for the range that is loaded.
  *
- * <p>Only the writer adds call ids. The writer adds call ids before it publishes a read view that contains them, so readers of that view find them all.
+ * <p>Only the writer adds call ids. The writer adds call ids before it publishes a read view that
+ * contains them, so readers of that view find them all.
  */
 final class CallIdBloomFilter {
   /** About ten milliseconds of work. */

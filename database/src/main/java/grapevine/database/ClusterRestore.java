@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Starts a new cluster from a backup. Its replica managers have new identities, and the old identities will never create records again. So all records in the backup are executed, nothing is
+ * Starts a new cluster from a backup. Its replica managers have new identities, and the old
+ * identities will never create records again. So all records in the backup are executed, nothing is
  * left to gossip, and all members begin with the same state.
  */
 public final class ClusterRestore {
@@ -43,7 +44,8 @@ public final class ClusterRestore {
   /** The erasures that the restore has done, and the orders that they have erased. */
   public record RepeatedErasures(int erasures, long orders) {}
 
-  private ClusterRestore(Path prepared, int executed, int incomplete, RepeatedErasures repeated, long digest) {
+  private ClusterRestore(
+      Path prepared, int executed, int incomplete, RepeatedErasures repeated, long digest) {
     this.prepared = prepared;
     this.executed = executed;
     this.incomplete = incomplete;

@@ -1,7 +1,7 @@
 package grapevine.database;
 
-import grapevine.ordering.OperationTypes;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.OperationTypes;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A damaged row of {@code operation} that {@link RowScrubber} found. If the row's checksummed column is damaged,
- * a peer must send the operation. Otherwise only its lookup columns or indexes are damaged.
+ * A damaged row of {@code operation} that {@link RowScrubber} found. If the row's checksummed
+ * column is damaged, a peer must send the operation. Otherwise only its lookup columns or indexes
+ * are damaged.
  *
  * @param intact the content of the checked column; null if that is damaged
  */

@@ -7,7 +7,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Copies a replica manager's committed state into a file, for snapshots and backups. The copy contains no member identity, so no process can use it to act as the original member (R16).
+ * Copies a replica manager's committed state into a file, for snapshots and backups. The copy
+ * contains no member identity, so no process can use it to act as the original member (R16).
  */
 public final class DatabaseCopy {
   private DatabaseCopy() {}

@@ -52,7 +52,8 @@ record DatabaseFile(
       }
       reader = SqliteConnection.openReader(path);
       return opener.apply(
-          new DatabaseFile(path, lock, writer, reader, new IncrementalSync(path), gaps, owner, isNew));
+          new DatabaseFile(
+              path, lock, writer, reader, new IncrementalSync(path), gaps, owner, isNew));
     } catch (RuntimeException e) {
       if (reader != null) {
         reader.close();

@@ -17,7 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes commits to disk in one of two ways. Most commits append one row to the {@link LogTail}, and the {@link TableWriter} updates the tables later on its own thread. A commit that changes more than the log, and every commit below feature level {@link LogTail#LEVEL}, waits for that thread and runs as a SQLite transaction. That transaction also moves the tail's rows into the database. So the database file always holds the complete state as of some commit, and the tail holds the later commits.
+ * Writes commits to disk in one of two ways. Most commits append one row to the {@link LogTail},
+ * and the {@link TableWriter} updates the tables later on its own thread. A commit that changes
+ * more than the log, and every commit below feature level {@link LogTail#LEVEL}, waits for that
+ * thread and runs as a SQLite transaction. That transaction also moves the tail's rows into the
+ * database. So the database file always holds the complete state as of some commit, and the tail
+ * holds the later commits.
  *
  * <p>Used by the event loop.
  */
@@ -358,7 +363,9 @@ final class DiskWriter implements AutoCloseable {
       connection.rollback();
       connection.checkpointFrom(0);
     } catch (DiskFullException | StorageFailedException | DamagedRecordException e) {
-      LOG.warn("cannot move the newest log rows into the database, so they stay in the tail files: {}", e.getMessage());
+      LOG.warn(
+          "cannot move the newest log rows into the database, so they stay in the tail files: {}",
+          e.getMessage());
     } finally {
       purges.close();
       tail.close();

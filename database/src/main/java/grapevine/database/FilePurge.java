@@ -12,10 +12,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes all traces of deleted data from the database file and its write-ahead log (R29). If the
- * file is {@linkplain PageGapCleaner clean}, it is enough to empty the write-ahead log. Otherwise the
- * file is rewritten, which also gives its free space back.
+ * file is {@linkplain PageGapCleaner clean}, it is enough to empty the write-ahead log. Otherwise
+ * the file is rewritten, which also gives its free space back.
  *
- * <p>A purge runs in steps, and the tables are written between the steps. The thread that currently owns the write connection runs each step. Each change is a transaction, so a crash only loses progress.
+ * <p>A purge runs in steps, and the tables are written between the steps. The thread that currently
+ * owns the write connection runs each step. Each change is a transaction, so a crash only loses
+ * progress.
  */
 final class FilePurge {
 

@@ -3,7 +3,10 @@ package grapevine.database;
 import grapevine.protocol.MemberId;
 import java.util.List;
 
-/** The table that records which member owns the database. It has one row, or no row in a snapshot or backup. */
+/**
+ * The table that records which member owns the database. It has one row, or no row in a snapshot or
+ * backup.
+ */
 record IdentityTable(SqliteConnection connection) {
   private static final String TABLE = "identity";
 

@@ -74,7 +74,8 @@ record LogBatch(
     WireReader reader = new WireReader(source);
     int format = source.readByte();
     if (format != FORMAT) {
-      throw new MalformedMessageException("unknown log row format " + format + "; only format " + FORMAT + " is known");
+      throw new MalformedMessageException(
+          "unknown log row format " + format + "; only format " + FORMAT + " is known");
     }
     Timestamps timestamps =
         new Timestamps(

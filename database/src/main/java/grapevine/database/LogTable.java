@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The update log on disk. Each commit adds one row (first to the {@link LogTail}, if that is in use), and the rows are numbered without gaps. The
- * second record of an update is stored as a stub that refers to the first. The oldest rows are
- * deleted when nothing in them is needed any more.
+ * The update log on disk. Each commit adds one row (first to the {@link LogTail}, if that is in
+ * use), and the rows are numbered without gaps. The second record of an update is stored as a stub
+ * that refers to the first. The oldest rows are deleted when nothing in them is needed any more.
  */
 final class LogTable {
   private static final String TABLE = "log";
@@ -142,7 +142,9 @@ final class LogTable {
       FirstRecord known = noting.facts(record.callId());
       boolean isSame = known != null && known.record.update().equals(record.update());
       entries.add(
-          isSame ? new LogBatch.Stub(record.dot(), known.record.dot()) : new LogBatch.FullRecord(record));
+          isSame
+              ? new LogBatch.Stub(record.dot(), known.record.dot())
+              : new LogBatch.FullRecord(record));
       noting.note(record, isSame ? known : null);
     }
     List<LogRecord> forced =
@@ -249,7 +251,9 @@ final class LogTable {
    */
   VectorTimestamp seal() {
     factsOf.clear();
-    return kept.stream().map(RetainedRow::highest).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+    return kept.stream()
+        .map(RetainedRow::highest)
+        .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
   }
 
   private void forget(RetainedRow row) {

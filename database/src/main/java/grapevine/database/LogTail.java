@@ -15,13 +15,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The newest rows of the log, in two plain files next to the database. SQLite allows only one writer per file, so commits go to these files while another thread writes the tables. That thread also moves these
- * rows into the database.
+ * The newest rows of the log, in two plain files next to the database. SQLite allows only one
+ * writer per file, so commits go to these files while another thread writes the tables. That thread
+ * also moves these rows into the database.
  *
- * <p>The two files are filled alternately and overwritten from the start, because a sync is faster if the file's size does not change. So the files also contain old rows and fragments of rows. A row is valid if it has the
- * owner's incarnation, a correct checksum and a higher number than the database's last one. As in
- * SQLite's write-ahead log, a damaged last row looks like a commit that was cut off. Any other
- * damaged row leaves a gap in the numbers.
+ * <p>The two files are filled alternately and overwritten from the start, because a sync is faster
+ * if the file's size does not change. So the files also contain old rows and fragments of rows. A
+ * row is valid if it has the owner's incarnation, a correct checksum and a higher number than the
+ * database's last one. As in SQLite's write-ahead log, a damaged last row looks like a commit that
+ * was cut off. Any other damaged row leaves a gap in the numbers.
  *
  * <p>Used by the event loop, except for {@link #rows}.
  */

@@ -51,7 +51,8 @@ record MemberTable(SqliteConnection connection) {
       checksum(member).verify(row.getLong(7), TABLE, name);
       return member;
     } catch (IllegalArgumentException | NullPointerException e) {
-      throw new DamagedRecordException(TABLE, String.valueOf(name), "the row has invalid values", e);
+      throw new DamagedRecordException(
+          TABLE, String.valueOf(name), "the row has invalid values", e);
     }
   }
 

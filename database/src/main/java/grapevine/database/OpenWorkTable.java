@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The on-disk index of open work, such as orders that are not finished. The index is derived from the table of operations and written in the same transaction. It needs no schema version: earlier releases ignore it, and a marker records which state it was built from.
+ * The on-disk index of open work, such as orders that are not finished. The index is derived from
+ * the table of operations and written in the same transaction. It needs no schema version: earlier
+ * releases ignore it, and a marker records which state it was built from.
  */
 record OpenWorkTable(SqliteConnection connection) {
   static final String TABLE = "open_work";
@@ -137,7 +139,8 @@ record OpenWorkTable(SqliteConnection connection) {
   Optional<WorkListEntry> verify(Optional<WorkListEntry> after, int limit) {
     WorkListEntry from =
         after.orElse(
-            new WorkListEntry(Long.MIN_VALUE, new ListCursor(Long.MIN_VALUE, new CallId(0, 0)), 0, null));
+            new WorkListEntry(
+                Long.MIN_VALUE, new ListCursor(Long.MIN_VALUE, new CallId(0, 0)), 0, null));
     List<WorkListEntry> checked =
         connection.all(
             OpenWorkTable::verified,
@@ -156,7 +159,8 @@ record OpenWorkTable(SqliteConnection connection) {
     WorkListEntry listing = decode(row.getLong(1), row.getBytes(5));
     CallId order = OperationTable.callIdIn(row, 3);
     if (!listing.place().equals(new ListCursor(row.getLong(2), order))) {
-      throw new DamagedRecordException(TABLE, order.toString(), "its key columns do not match its entry");
+      throw new DamagedRecordException(
+          TABLE, order.toString(), "its key columns do not match its entry");
     }
     return listing;
   }

@@ -1,16 +1,16 @@
 package grapevine.database;
 
-import grapevine.ordering.orders.OrderProgressReader;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.erasure.RowsByPerson;
+import grapevine.ordering.execution.WorkListUpdater;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
-import grapevine.ordering.erasure.RowsByPerson;
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.IndexEntry;
-import grapevine.ordering.execution.WorkListUpdater;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.WorkListChanges;
 import grapevine.ordering.state.RowsOnDisk;
+import grapevine.ordering.state.WorkListChanges;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps {@link OpenWorkTable} up to date. Usually it writes only the changes. It rebuilds the index from all rows if the index is damaged or was built from a different state, for example after an earlier release has run.
+ * Keeps {@link OpenWorkTable} up to date. Usually it writes only the changes. It rebuilds the index
+ * from all rows if the index is damaged or was built from a different state, for example after an
+ * earlier release has run.
  */
 final class OpenWorkWriter {
   private static final int ROWS_AT_ONCE = 1_000;
@@ -68,7 +70,9 @@ final class OpenWorkWriter {
       facts.forEach(fact -> from.find(fact).ifPresent(rows::add));
       return rows;
     } catch (DamagedRecordException e) {
-      LOG.warn("an order has damaged rows; it will be indexed again after they are repaired: {}", e.finding());
+      LOG.warn(
+          "an order has damaged rows; it will be indexed again after they are repaired: {}",
+          e.finding());
       isIncomplete = true;
       throw new RowsOnDisk.Damaged(e);
     }
@@ -154,7 +158,9 @@ final class OpenWorkWriter {
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
         changes += rows.stream().filter(OpenWorkWriter::isEventOrClaim).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {
-          LOG.info("building the index of open orders (needed only once): {} orders read so far", orders);
+          LOG.info(
+              "building the index of open orders (needed only once): {} orders read so far",
+              orders);
         }
       }
     }

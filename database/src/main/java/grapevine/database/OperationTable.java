@@ -1,13 +1,13 @@
 package grapevine.database;
 
-import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.CallId;
 import java.sql.ResultSet;
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 /**
  * The executed operations on disk. The newest operations may still be only in memory.
  *
- * @param mayContain false if a call id is certainly not in the table. Most look-ups are for facts that were never written
+ * @param mayContain false if a call id is certainly not in the table. Most look-ups are for facts
+ *     that were never written
  */
 record OperationTable(
     SqliteConnection connection, MemberDictionary members, Predicate<CallId> mayContain)
@@ -311,7 +312,9 @@ record OperationTable(
     OperationRow row = StoredOperation.decode(bytes, asked, members);
     if (!isAsked.test(row)) {
       throw new DamagedRecordException(
-          StoredOperation.TABLE, asked.toString(), "the lookup returned the row of " + row.callId());
+          StoredOperation.TABLE,
+          asked.toString(),
+          "the lookup returned the row of " + row.callId());
     }
     return row;
   }

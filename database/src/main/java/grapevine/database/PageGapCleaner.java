@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
  * checkpoint, this class zeroes the gaps of the pages that were written. SQLite never reads a gap.
  * The offsets are from <a href="https://sqlite.org/fileformat.html">Database File Format</a>.
  *
- * <p>A stamp file next to the database records the size and modification time of the clean file. If another
- * program writes to the file, or a crash interrupts a checkpoint, the stamp no longer matches. Then
- * the next purge rewrites the whole file. Used by the thread that owns the write connection.
+ * <p>A stamp file next to the database records the size and modification time of the clean file. If
+ * another program writes to the file, or a crash interrupts a checkpoint, the stamp no longer
+ * matches. Then the next purge rewrites the whole file. Used by the thread that owns the write
+ * connection.
  */
 final class PageGapCleaner implements AutoCloseable {
   private static final int PAGE_SIZE_AT = 16;
@@ -191,7 +192,11 @@ final class PageGapCleaner implements AutoCloseable {
   }
 
   private void warn(IOException e) {
-    LOG.warn("cannot keep the unused space of {} clean, so the next purge will rewrite the" + " whole file: {}", database, e.toString());
+    LOG.warn(
+        "cannot keep the unused space of {} clean, so the next purge will rewrite the"
+            + " whole file: {}",
+        database,
+        e.toString());
   }
 
   /** Call this after the connections are closed. */

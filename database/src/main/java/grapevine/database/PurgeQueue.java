@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Tracks the running purge of erased data, and the next requested purge. A purge first waits until every log row that existed when it began can be deleted. After that, each write of the tables is followed by one step of a {@link FilePurge}. Used by the event loop, except for {@link #ask}.
+ * Tracks the running purge of erased data, and the next requested purge. A purge first waits until
+ * every log row that existed when it began can be deleted. After that, each write of the tables is
+ * followed by one step of a {@link FilePurge}. Used by the event loop, except for {@link #ask}.
  */
 final class PurgeQueue {
   private record PurgeRequest(FilePurge work, CompletableFuture<Void> done) {}

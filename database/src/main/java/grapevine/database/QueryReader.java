@@ -1,9 +1,9 @@
 package grapevine.database;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.protocol.CallId;
@@ -16,7 +16,9 @@ import java.util.function.Supplier;
 
 /**
  * Answers queries from committed states. Each query reads one state; queries that arrive together
- * can share it. Used by one thread, which never waits for the writer. An invalid query gets an answer instead of an exception. A query throws an exception if it finds a damaged row or a failing disk.
+ * can share it. Used by one thread, which never waits for the writer. An invalid query gets an
+ * answer instead of an exception. A query throws an exception if it finds a damaged row or a
+ * failing disk.
  */
 public final class QueryReader implements CommittedStateSource {
   private static final int ATTEMPTS_MAX = 2_000;
@@ -53,8 +55,8 @@ public final class QueryReader implements CommittedStateSource {
   }
 
   /**
-   * As {@link QueryEngine#recall}, from the newest state. Any thread may call this, because it
-   * does not use the connection.
+   * As {@link QueryEngine#recall}, from the newest state. Any thread may call this, because it does
+   * not use the connection.
    */
   public Optional<QueryResult> recall(Payload query) {
     return answering.recall(query, new CommittedState(table, newestView.get()));

@@ -1,16 +1,17 @@
 package grapevine.database;
 
 import grapevine.common.Json;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Checks that a peer's copy of a row has had the same erasures applied as the damaged local row (R30). Otherwise the repair would restore erased personal data, or make the state digest wrong.
+ * Checks that a peer's copy of a row has had the same erasures applied as the damaged local row
+ * (R30). Otherwise the repair would restore erased personal data, or make the state digest wrong.
  *
  * @param table the tables of the damaged row
  */

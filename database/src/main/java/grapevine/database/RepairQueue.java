@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * A queue of intact rows that will replace damaged rows. Any thread can add a row, and the database writer's thread writes it.
+ * A queue of intact rows that will replace damaged rows. Any thread can add a row, and the database
+ * writer's thread writes it.
  */
 final class RepairQueue {
   private static final int WAITING_MAX = 256;

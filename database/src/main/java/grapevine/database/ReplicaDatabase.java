@@ -1,16 +1,16 @@
 package grapevine.database;
 
-import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.answer.QueryEngine;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;

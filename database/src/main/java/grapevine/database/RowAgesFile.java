@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the row ages that the data retention job has collected, so that the job need not scan all rows after a restart. An outdated or lost file only causes extra reads. But the file refers to rows by their sequence numbers, so
- * it must be deleted when the database is replaced.
+ * Saves the row ages that the data retention job has collected, so that the job need not scan all
+ * rows after a restart. An outdated or lost file only causes extra reads. But the file refers to
+ * rows by their sequence numbers, so it must be deleted when the database is replaced.
  */
 public record RowAgesFile(Path directory, MemberId owner) {
   static final String NAME = DatabaseFile.NAME + "-ages";
@@ -30,7 +31,11 @@ public record RowAgesFile(Path directory, MemberId owner) {
     }
     ByteBuffer stored = ByteBuffer.wrap(bytes);
     if (bytes.length < 2 * Long.BYTES || stored.getLong() != checksum(bytes)) {
-      LOG.warn("{} in {} is damaged or belongs to a different member: the retention job will" + " scan all rows again", NAME, directory);
+      LOG.warn(
+          "{} in {} is damaged or belongs to a different member: the retention job will"
+              + " scan all rows again",
+          NAME,
+          directory);
       return ErasureRowFinder.BlockAges.NONE;
     }
     long sequence = stored.getLong();
@@ -49,7 +54,9 @@ public record RowAgesFile(Path directory, MemberId owner) {
       DurableFiles.write(
           directory.resolve(NAME), stored.putLong(0, checksum(stored.array())).array());
     } catch (IOException e) {
-      LOG.warn("cannot save the row ages, so the retention job will scan more rows after a restart: {}", e.toString());
+      LOG.warn(
+          "cannot save the row ages, so the retention job will scan more rows after a restart: {}",
+          e.toString());
     }
   }
 

@@ -1,8 +1,8 @@
 package grapevine.database;
 
-import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import java.util.ArrayList;
@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the rows of {@code operation}, {@code open_work} and {@code log} in the background, a few at a time, and reports damaged rows. SQLite does not notice a flipped byte. Without this class, a row that
- * nobody reads could stay damaged until the last good copy is gone. Used by one thread, with its
- * own connection. Keeps no read transaction open between calls.
+ * Reads the rows of {@code operation}, {@code open_work} and {@code log} in the background, a few
+ * at a time, and reports damaged rows. SQLite does not notice a flipped byte. Without this class, a
+ * row that nobody reads could stay damaged until the last good copy is gone. Used by one thread,
+ * with its own connection. Keeps no read transaction open between calls.
  */
 public final class RowScrubber implements AutoCloseable {
   private static final String SELECT = DamagedOperation.RawRow.SELECT;
@@ -88,7 +89,8 @@ public final class RowScrubber implements AutoCloseable {
     try {
       Optional<OperationRow> proven =
           StoredOperation.completed(damaged.found().stored().bytes(), row, members);
-      RepairErasureCheck side = new RepairErasureCheck(new OperationTable(connection, members), peer);
+      RepairErasureCheck side =
+          new RepairErasureCheck(new OperationTable(connection, members), peer);
       if (proven.isEmpty() && damaged.found().agreesWith(row) && side.isSame(damaged, row)) {
         // Too much of the row is damaged to prove it, but its lookup columns match the peer's copy.
         return Optional.of(damaged.repair(row));

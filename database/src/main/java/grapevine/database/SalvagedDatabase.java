@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Reads from a damaged or outdated database the data that only this replica manager has: its identity,
- * members, counters and log. Everything else will come from a peer's snapshot ({@link
+ * Reads from a damaged or outdated database the data that only this replica manager has: its
+ * identity, members, counters and log. Everything else will come from a peer's snapshot ({@link
  * SnapshotInstall}). Locks the data directory until it is closed.
  */
 public final class SalvagedDatabase implements AutoCloseable {
@@ -35,7 +35,8 @@ public final class SalvagedDatabase implements AutoCloseable {
     this.timestamps = log.newest().orElseThrow();
     long known = Math.max(timestamps.value().get(owner), timestamps.released());
     if (!log.isOwnCertain() || lastOwn() < known) {
-      throw new BeyondRepairException("some log rows cannot be read, and they may hold this member's own records");
+      throw new BeyondRepairException(
+          "some log rows cannot be read, and they may hold this member's own records");
     }
   }
 
@@ -120,7 +121,8 @@ public final class SalvagedDatabase implements AutoCloseable {
       TreeMap<Long, LogRecord> own = salvage.records().getOrDefault(salvage.owner, new TreeMap<>());
       List<LogRecord> above = List.copyOf(own.tailMap(last, false).values());
       if (salvage.hiddenOwn() > last || above.size() != Math.max(0, salvage.lastOwn() - last)) {
-        throw new BeyondRepairException("this member's own records above " + n + " cannot all be read");
+        throw new BeyondRepairException(
+            "this member's own records above " + n + " cannot all be read");
       }
       return above;
     }

@@ -9,8 +9,8 @@ import java.util.List;
  * released version and takes the same steps, so there is only one way to each version. Every row
  * ends in its checksum.
  *
- * <p>A migration step waits until the cluster has agreed on its feature level (R26). So the program also
- * works on files that still lack the newest steps.
+ * <p>A migration step waits until the cluster has agreed on its feature level (R26). So the program
+ * also works on files that still lack the newest steps.
  */
 record Schema(List<SchemaStep> steps) {
   private static final long FIRST_RELEASED = 5;
@@ -109,8 +109,7 @@ record Schema(List<SchemaStep> steps) {
     }
     if (version < FIRST_RELEASED) {
       throw new DatabaseRefusedException(
-          found
-              + ", which was never released: use an empty data directory or a different file");
+          found + ", which was never released: use an empty data directory or a different file");
     }
   }
 

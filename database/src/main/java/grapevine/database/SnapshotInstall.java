@@ -206,7 +206,8 @@ public final class SnapshotInstall {
         theirLog.covers(salvage.timestamps().floor()),
         "it lacks records that this disk has discarded, because all members had them");
     require(
-        theirLog.get(me) >= salvage.hiddenOwn(), "it lacks records that this member created and can no longer read");
+        theirLog.get(me) >= salvage.hiddenOwn(),
+        "it lacks records that this member created and can no longer read");
     boolean isPurged = isPurged(database);
     List<LogRecord> log = new ArrayList<>(theirs.log());
     VectorTimestamp united = theirLog;

@@ -1,6 +1,9 @@
 package grapevine.database;
 
-/** Thrown when a peer's snapshot cannot safely replace this database. The database is left unchanged. */
+/**
+ * Thrown when a peer's snapshot cannot safely replace this database. The database is left
+ * unchanged.
+ */
 public final class SnapshotRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

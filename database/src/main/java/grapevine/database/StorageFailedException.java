@@ -3,7 +3,9 @@ package grapevine.database;
 import org.sqlite.SQLiteException;
 
 /**
- * Reading or writing the disk failed. After a failure on the write connection, every further call fails. The content of the disk is unknown until the process restarts, so no update may be acknowledged before then (R8).
+ * Reading or writing the disk failed. After a failure on the write connection, every further call
+ * fails. The content of the disk is unknown until the process restarts, so no update may be
+ * acknowledged before then (R8).
  */
 public final class StorageFailedException extends RuntimeException {
   private static final long serialVersionUID = 1;

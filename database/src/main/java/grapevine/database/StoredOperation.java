@@ -1,8 +1,8 @@
 package grapevine.database;
 
-import grapevine.ordering.OperationTypes;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationTypes;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -15,7 +15,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Stores an executed operation in one column, which begins with a checksum. SQLite's driver asks
- * for the name of every column of every result. With twelve separate columns, reading those names would take longer than the rest of a query.
+ * for the name of every column of every result. With twelve separate columns, reading those names
+ * would take longer than the rest of a query.
  */
 final class StoredOperation {
   static final String TABLE = "operation";

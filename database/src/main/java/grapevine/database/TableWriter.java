@@ -10,7 +10,8 @@ import java.util.concurrent.FutureTask;
 
 /**
  * Writes the tables and runs the checkpoints, on another thread if it has one. From {@link #begin}
- * until {@link #poll} or {@link #await} has returned the batch, that thread owns the write connection. All methods are called by the event loop.
+ * until {@link #poll} or {@link #await} has returned the batch, that thread owns the write
+ * connection. All methods are called by the event loop.
  */
 final class TableWriter {
   /**

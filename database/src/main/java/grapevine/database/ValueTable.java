@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operation table, as the event loop reads it and the {@link TableWriter} writes it. A Bloom filter answers most lookups of absent call ids without reading the disk.
+ * The operation table, as the event loop reads it and the {@link TableWriter} writes it. A Bloom
+ * filter answers most lookups of absent call ids without reading the disk.
  */
 final class ValueTable implements RowsOnDisk {
   private final OperationTable table;

@@ -1,8 +1,8 @@
 package grapevine.database;
 
 /**
- * Is notified of each write of a {@link ReplicaDatabase}. The listener runs on the writer's thread, so it must not
- * block or throw.
+ * Is notified of each write of a {@link ReplicaDatabase}. The listener runs on the writer's thread,
+ * so it must not block or throw.
  */
 public interface WriteListener {
   WriteListener NONE =

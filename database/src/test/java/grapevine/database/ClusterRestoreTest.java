@@ -125,7 +125,8 @@ class ClusterRestoreTest {
     Path again = directory.resolve("again.db");
     try (ReplicaDatabase database =
         ReplicaDatabase.open(directory.resolve("first"), first.name(), () -> 9)) {
-      assertThat(database.recover().replica().value().forced()).isEqualTo(ClusterRestore.FORCED_STEP);
+      assertThat(database.recover().replica().value().forced())
+          .isEqualTo(ClusterRestore.FORCED_STEP);
       database.copyTo(again);
     }
     ClusterRestore.prepare(again, directory.resolve("prepared-again.db"))

@@ -9,18 +9,18 @@ import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.RequestErasure;
-import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureQuery;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.RequestRetentionErasure;
+import grapevine.ordering.erasure.RowsByPerson;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.payments.Payment;
-import grapevine.ordering.erasure.RowsByPerson;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListRange;
@@ -43,11 +43,14 @@ final class ErasureKinds {
         RequestErasure.class,
         (some, call) ->
             new RequestErasure(
-                some.pick(IDS), ErasureScope.ofAccount(some.pick(Universe.ACCOUNTS)), some.millis()));
+                some.pick(IDS),
+                ErasureScope.ofAccount(some.pick(Universe.ACCOUNTS)),
+                some.millis()));
     all.put(
         RequestRetentionErasure.class,
         (some, call) ->
-            new RequestRetentionErasure(some.pick(List.of("rm1", "rm2")), Universe.NOW, 1 + some.below(2)));
+            new RequestRetentionErasure(
+                some.pick(List.of("rm1", "rm2")), Universe.NOW, 1 + some.below(2)));
     all.put(
         AdvanceErasure.class,
         (some, call) -> new AdvanceErasure(some.pick(IDS), turn(some), some.millis()));

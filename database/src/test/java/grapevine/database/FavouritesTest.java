@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.ReorderBasket;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.ReorderBasket;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -79,7 +79,8 @@ class FavouritesTest {
     DishDetails off =
         new DishDetails("Sides", "Pilau rice", 1, List.of(), List.of(), false, null, null, null);
     make("e", 9, new RestaurantEdit.EditDish(INDIAN, "pilau-rice", off, 1));
-    assertThat(basket().missing()).contains(new ReorderBasket.Missing("pilau-rice", "Pilau rice", null));
+    assertThat(basket().missing())
+        .contains(new ReorderBasket.Missing("pilau-rice", "Pilau rice", null));
     assertThat(data.answer(new OrderQuery.GetBasket(orderId("o"), "c-other", null)))
         .isInstanceOf(Answer.NotFound.class);
   }

@@ -2,8 +2,8 @@ package grapevine.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.codec.MalformedMessageException;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.common.fuzz.ProtocolValues;

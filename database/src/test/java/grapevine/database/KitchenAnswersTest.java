@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -25,12 +25,12 @@ import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
-import grapevine.ordering.restaurants.ConfiguredDish;
-import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -149,7 +149,13 @@ class KitchenAnswersTest {
     List<LogRecord> edits = new ArrayList<>();
     edits.add(of(ME, 1, "a", 7, edit(details(rice, "A", 100))));
     edits.add(of(OTHER, 1, "b", 7, edit(details(rice, "B", 200))));
-    edits.add(of(ME, 2, "c", 5, new RestaurantEdit.SetDishAvailability(RESTAURANT, RICE, false, 1, null)));
+    edits.add(
+        of(
+            ME,
+            2,
+            "c",
+            5,
+            new RestaurantEdit.SetDishAvailability(RESTAURANT, RICE, false, 1, null)));
     edits.add(of(OTHER, 2, "d", 9, new RestaurantEdit.SetPause(RESTAURANT, 5L, 1)));
     edits.add(of(ME, 3, "e", 8, new RestaurantEdit.SetPause(RESTAURANT, null, 1)));
     edits.add(of(OTHER, 3, "f", 3, edit(details(rice, "too old", 300))));

@@ -115,7 +115,8 @@ final class KitchenKinds {
   private static void addProfiles(Map<Class<? extends Operation>, Generator> all) {
     all.put(
         RestaurantEdit.SetProfile.class,
-        (some, call) -> new RestaurantEdit.SetProfile(restaurant(some), profile(some), some.millis()));
+        (some, call) ->
+            new RestaurantEdit.SetProfile(restaurant(some), profile(some), some.millis()));
     all.put(
         RestaurantEdit.SetListed.class,
         (some, call) ->
@@ -184,8 +185,7 @@ final class KitchenKinds {
     all.put(
         SetShopSlug.class,
         (some, call) ->
-            new SetShopSlug(
-                restaurant(some), List.of("shop-" + some.below(2)), some.chance(0.3)));
+            new SetShopSlug(restaurant(some), List.of("shop-" + some.below(2)), some.chance(0.3)));
   }
 
   private static String photo(Universe some) {

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.Operation;
 import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.RestaurantEdit;
-import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantKeys;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
@@ -66,7 +66,8 @@ class KitchenReaderTest {
             0,
             FeatureLevel.KNOWN,
             rows);
-    return new RestaurantReader(new CommittedState(WrittenRows.NONE, view), memory.restaurants(), CATALOGUE)
+    return new RestaurantReader(
+            new CommittedState(WrittenRows.NONE, view), memory.restaurants(), CATALOGUE)
         .find(RESTAURANT)
         .orElseThrow()
         .kitchen()

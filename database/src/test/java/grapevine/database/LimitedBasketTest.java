@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
@@ -117,7 +117,8 @@ class LimitedBasketTest {
     OrderQuery.PreparedOrder prepared = prepared(welcome);
     assertThat(prepared.voucherUse()).isEqualTo(new VoucherUsageLimit(null, 1));
     assertThat(prepared.mustBeForced()).isTrue();
-    assertThat(prepared(basket("FIVER", 20)).voucherUse()).isEqualTo(new VoucherUsageLimit(100, null));
+    assertThat(prepared(basket("FIVER", 20)).voucherUse())
+        .isEqualTo(new VoucherUsageLimit(100, null));
     assertThat(prepared(basket("FREEDEL", 20)).mustBeForced()).isFalse();
 
     decide("k", placement("k", prepared.quote(), "welcome10", prepared.voucherUse()));

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.Quote;
@@ -19,22 +19,22 @@ import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.HygieneRating;
-import grapevine.ordering.places.PlaceQuery;
-import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.PostcodePlace;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
 import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataMode;
-import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.places.Tile;
-import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantPage;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -80,7 +80,8 @@ class LiveDataTest {
             PlaceQuery.Awaiting.class,
             awaiting ->
                 assertThat(awaiting.wants())
-                    .containsExactly(PostcodeRequested.now(DURHAM, NOW), AreaRequested.now(TILE, NOW)));
+                    .containsExactly(
+                        PostcodeRequested.now(DURHAM, NOW), AreaRequested.now(TILE, NOW)));
     assertThat(page(answer).items())
         .isNotEmpty()
         .allMatch(RestaurantSummary::degraded)

@@ -169,7 +169,8 @@ class LogTailTest {
   @Test
   void there_is_no_tail_below_its_level() {
     try (ReplicaDatabase database = Samples.open(data(), 2)) {
-      Samples.execute(database, Samples.forced(1, "rise", 1, new RaiseFeatureLevel(LogTail.LEVEL - 1)));
+      Samples.execute(
+          database, Samples.forced(1, "rise", 1, new RaiseFeatureLevel(LogTail.LEVEL - 1)));
       for (int n = 1; n <= 5; n++) {
         LogRecord order = Samples.record(ME, n, "k" + n, n, Samples.place("k" + n, n, n));
         database.append(order);

@@ -1,11 +1,10 @@
 package grapevine.database;
 
-import grapevine.ordering.orders.KitchenFilter;
 import grapevine.common.Hash128;
-import grapevine.ordering.Query;
-import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.watch.WatchTarget;
+import grapevine.ordering.Position;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.Role;
@@ -17,20 +16,21 @@ import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.PlaceQuery;
-import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.shops.ShopQuery;
-import grapevine.ordering.BusinessDay;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
+import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,8 +134,12 @@ final class Looks {
   private static void addOfRestaurant(String restaurant, List<Query<?>> all) {
     all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, false, LIMIT, null));
     all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, true, LIMIT, null));
-    all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, true, LIMIT, null, null, Universe.NOW));
-    all.add(new OrderQuery.ListKitchenOrders(restaurant, OPERATOR, true, LIMIT, null, true, Universe.NOW));
+    all.add(
+        new OrderQuery.ListKitchenOrders(
+            restaurant, OPERATOR, true, LIMIT, null, null, Universe.NOW));
+    all.add(
+        new OrderQuery.ListKitchenOrders(
+            restaurant, OPERATOR, true, LIMIT, null, true, Universe.NOW));
     all.add(
         new OrderQuery.ListSlots(
             restaurant, null, Universe.NOW, Universe.NOW + 7_200_000, LIMIT, Universe.NOW));

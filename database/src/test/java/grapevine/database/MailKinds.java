@@ -4,16 +4,16 @@ import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.mail.HashedRecipient;
 import grapevine.ordering.mail.CheckMailRateLimit;
 import grapevine.ordering.mail.ConfirmEmailAddress;
-import grapevine.ordering.mail.UnsentReason;
+import grapevine.ordering.mail.HashedRecipient;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.RecordUnsentMail;
 import grapevine.ordering.mail.RequestConfirmationMail;
 import grapevine.ordering.mail.RequestPasswordReset;
 import grapevine.ordering.mail.SetMailOptOut;
+import grapevine.ordering.mail.UnsentReason;
 import java.util.List;
 import java.util.Map;
 
@@ -32,10 +32,12 @@ final class MailKinds {
     all.put(
         RecordUnsentMail.class,
         (some, call) ->
-            new RecordUnsentMail(GUEST, "h", some.pick(List.of(UnsentReason.values())), some.millis()));
+            new RecordUnsentMail(
+                GUEST, "h", some.pick(List.of(UnsentReason.values())), some.millis()));
     all.put(
         RequestConfirmationMail.class,
-        (some, call) -> new RequestConfirmationMail(Hash128.of(call), to(), some.chance(0.5), some.millis()));
+        (some, call) ->
+            new RequestConfirmationMail(Hash128.of(call), to(), some.chance(0.5), some.millis()));
     all.put(
         RequestPasswordReset.class,
         (some, call) ->
@@ -45,7 +47,9 @@ final class MailKinds {
                 HASHES.address(),
                 some.pick(Universe.LINKS),
                 some.millis()));
-    all.put(ConfirmEmailAddress.class, (some, call) -> new ConfirmEmailAddress(GUEST, HASHES, some.millis()));
+    all.put(
+        ConfirmEmailAddress.class,
+        (some, call) -> new ConfirmEmailAddress(GUEST, HASHES, some.millis()));
     all.put(SetMailOptOut.class, (some, call) -> new SetMailOptOut("m", some.chance(0.8)));
   }
 

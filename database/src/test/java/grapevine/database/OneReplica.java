@@ -2,13 +2,13 @@ package grapevine.database;
 
 import grapevine.common.Json;
 import grapevine.ordering.Query;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.restaurants.CatalogueQueries;
-import grapevine.ordering.places.OpenDataMode;
-import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.execution.OrderingState;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.WrittenRows;

@@ -3,9 +3,9 @@ package grapevine.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
@@ -226,7 +226,8 @@ class OpenWorkTest {
 
   private void openBook(String key) {
     Checkout checkout = new Checkout(id(key), "", 900, "Soup", "https://shop.invalid/", 9_000, 0);
-    rows.force("follow", new SyncPaymentWithOrder(OrderRows.RESTAURANT, checkout, null, 0, null, 1_000));
+    rows.force(
+        "follow", new SyncPaymentWithOrder(OrderRows.RESTAURANT, checkout, null, 0, null, 1_000));
     rows.commit();
   }
 

@@ -3,17 +3,17 @@ package grapevine.database;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
@@ -25,22 +25,22 @@ import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.office.RecordDataExport;
-import grapevine.ordering.audit.AuditedOperation;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderPrivacy;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.orders.ReserveSlots;
-import grapevine.ordering.orders.ReservationLevel;
-import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.ReservationLevel;
+import grapevine.ordering.orders.ReserveSlots;
+import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
@@ -101,7 +101,8 @@ final class OperationKinds {
     all.put(
         RecordDataExport.class,
         (some, call) ->
-            new RecordDataExport(call.toString(), account(some), some.millis(), account(some), null));
+            new RecordDataExport(
+                call.toString(), account(some), some.millis(), account(some), null));
     all.put(RegisterName.class, (some, call) -> registerName(some));
     all.put(ClaimDelivery.class, (some, call) -> new ClaimDelivery(some.order(), account(some)));
     all.put(
@@ -240,8 +241,12 @@ final class OperationKinds {
     Class<? extends Operation> kind =
         some.pick(
             List.of(
-                ApproveCourier.class, ChangeSettings.class, RefundOrder.class, RemoveOrderItems.class));
-    return new AuditedOperation(call.toString(), account(some), some.millis(), make(kind, some, call));
+                ApproveCourier.class,
+                ChangeSettings.class,
+                RefundOrder.class,
+                RemoveOrderItems.class));
+    return new AuditedOperation(
+        call.toString(), account(some), some.millis(), make(kind, some, call));
   }
 
   private static OrderTiming timing(Universe some) {

@@ -4,8 +4,8 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Actor;

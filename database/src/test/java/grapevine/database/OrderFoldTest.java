@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
@@ -13,6 +12,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.RemoveOrderItems;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,8 @@ class OrderFoldTest {
   @Test
   void one_step_gives_what_all_events_give() {
     rows.force("level", new RaiseFeatureLevel(FeatureLevel.SIXTH));
-    rows.make("a", Samples.order("a", FulfilmentType.DELIVERY, 0, 900, new OrderTiming(20, 10, null)));
+    rows.make(
+        "a", Samples.order("a", FulfilmentType.DELIVERY, 0, 900, new OrderTiming(20, 10, null)));
     rows.commit();
 
     step(command(Actor.RESTAURANT, OrderCommandKind.DELAY, 1, 45 * MINUTE_MILLIS));
@@ -43,7 +44,11 @@ class OrderFoldTest {
     step(command(Actor.COURIER, OrderCommandKind.DELIVER, 60, null));
     step(
         new RemoveOrderItems(
-            ORDER, List.of(new RemoveOrderItems.RemainingQuantity(0, 0)), "cold", 70 * MINUTE_MILLIS, true));
+            ORDER,
+            List.of(new RemoveOrderItems.RemainingQuantity(0, 0)),
+            "cold",
+            70 * MINUTE_MILLIS,
+            true));
     step(command(Actor.OPERATOR, OrderCommandKind.CANCEL, 80, null));
 
     assertThat(read().order().collectedPence()).isEqualTo(900);

@@ -1,17 +1,17 @@
 package grapevine.database;
 
-import grapevine.ordering.orders.OrderProgressReader;
 import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.CallId;
@@ -185,11 +185,15 @@ class OrderMemoryTest {
   }
 
   private OrderProgress order(String key) {
-    return rows.reader().newest(state -> new OrderProgressReader(state).find(callId(key))).orElseThrow();
+    return rows.reader()
+        .newest(state -> new OrderProgressReader(state).find(callId(key)))
+        .orElseThrow();
   }
 
   private OrderProgress fromRows(String key) {
-    return rows.reader().newest(state -> new OrderProgressReader(state.uncached()).find(callId(key))).orElseThrow();
+    return rows.reader()
+        .newest(state -> new OrderProgressReader(state.uncached()).find(callId(key)))
+        .orElseThrow();
   }
 
   private static CallId callId(String key) {

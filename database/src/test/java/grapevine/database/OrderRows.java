@@ -5,8 +5,8 @@ import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.record;
 
 import grapevine.common.Json;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;

@@ -1,11 +1,10 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.registry.OutboxTriggers;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.PayAtDoor;
@@ -14,23 +13,24 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Batch;
-import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.outbox.EndAction;
 import grapevine.ordering.outbox.LeaseAction;
-import grapevine.ordering.payments.RefreshPayment;
+import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.StartReconciliation;
-import grapevine.ordering.payments.Reconciliation;
-import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentIssue;
-import grapevine.ordering.payments.RecordPaymentIssue;
-import grapevine.ordering.payments.RecordReconciliation;
-import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.RecordPaymentIssue;
+import grapevine.ordering.payments.RecordProviderStatus;
+import grapevine.ordering.payments.RecordReconciliation;
+import grapevine.ordering.payments.RefreshPayment;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ResolvePaymentIssue;
+import grapevine.ordering.payments.StartReconciliation;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
+import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
@@ -62,14 +62,18 @@ final class PaymentKinds {
     all.put(SyncPaymentWithOrder.class, (some, call) -> follow(some));
     all.put(RecordProviderStatus.class, (some, call) -> note(some));
     all.put(RefreshPayment.class, (some, call) -> new RefreshPayment(order(some), some.millis()));
-    all.put(MarkRefundRepaid.class, (some, call) -> new MarkRefundRepaid(order(some), some.pick(REFUNDS)));
+    all.put(
+        MarkRefundRepaid.class,
+        (some, call) -> new MarkRefundRepaid(order(some), some.pick(REFUNDS)));
     all.put(
         RecordPaymentIssue.class,
-        (some, call) -> new RecordPaymentIssue(order(some), SECOND, some.chance(0.3), some.millis()));
+        (some, call) ->
+            new RecordPaymentIssue(order(some), SECOND, some.chance(0.3), some.millis()));
     all.put(
         ResolvePaymentIssue.class,
         (some, call) ->
-            new ResolvePaymentIssue(order(some), SECOND.id(), some.chance(0.5) ? RESTAURANT : null));
+            new ResolvePaymentIssue(
+                order(some), SECOND.id(), some.chance(0.5) ? RESTAURANT : null));
     all.put(
         StartReconciliation.class,
         (some, call) -> new StartReconciliation(some.chance(0.8) ? "" : "acct_1", some.millis()));
@@ -139,9 +143,11 @@ final class PaymentKinds {
   /** The money was taken, a refund has failed, and the action is taken or done. */
   static Operation paidBook(Universe some) {
     List<Operation> steps = new ArrayList<>();
-    steps.add(new SyncPaymentWithOrder(RESTAURANT, checkout(PAID_ORDER), null, 0, null, Universe.NOW));
+    steps.add(
+        new SyncPaymentWithOrder(RESTAURANT, checkout(PAID_ORDER), null, 0, null, Universe.NOW));
     steps.add(new LeaseAction(actionOf(PAID_ORDER), 0, "rm1", Universe.NOW));
-    ProviderStatus said = statement(ProviderStatus.Stage.TAKEN, REFUNDS.get(0), Refund.State.FAILED);
+    ProviderStatus said =
+        statement(ProviderStatus.Stage.TAKEN, REFUNDS.get(0), Refund.State.FAILED);
     steps.add(new RecordProviderStatus(PAID_ORDER, said, List.of(), false, Universe.NOW));
     if (some.chance(0.5)) {
       steps.add(new RecordPaymentIssue(PAID_ORDER, SECOND, false, Universe.NOW));
@@ -207,10 +213,13 @@ final class PaymentKinds {
     return new RecordProviderStatus(order(some), said, List.of(), some.chance(0.2), some.millis());
   }
 
-  private static ProviderStatus statement(ProviderStatus.Stage stage, String refund, Refund.State state) {
+  private static ProviderStatus statement(
+      ProviderStatus.Stage stage, String refund, Refund.State state) {
     boolean isTaken = stage == ProviderStatus.Stage.TAKEN;
     List<ProviderStatus.Refunded> refunds =
-        isTaken ? List.of(new ProviderStatus.Refunded(refund, 100, state, Universe.NOW)) : List.of();
+        isTaken
+            ? List.of(new ProviderStatus.Refunded(refund, 100, state, Universe.NOW))
+            : List.of();
     return new ProviderStatus("cs_1", stage, null, "pi_1", isTaken ? PENCE : 0, refunds, null);
   }
 }

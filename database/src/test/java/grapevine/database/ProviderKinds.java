@@ -1,12 +1,12 @@
 package grapevine.database;
 
 import grapevine.database.OperationKinds.Generator;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.HygieneRating;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import java.util.List;
 import java.util.Map;

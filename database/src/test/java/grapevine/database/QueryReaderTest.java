@@ -10,11 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.Order;
@@ -22,6 +21,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.protocol.Payload;
 import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
@@ -149,7 +149,8 @@ class QueryReaderTest {
     OrderQuery.PreparedOrder after = data.found(query);
     assertThat(after.existing().id()).isEqualTo(Samples.orderId("a"));
     assertThat(after.existingRequestHash()).isEqualTo(new Hash128(1, 900));
-    QuoteRequest unknown = new QuoteRequest("none", FulfilmentType.COLLECTION, null, List.of(), null, 0);
+    QuoteRequest unknown =
+        new QuoteRequest("none", FulfilmentType.COLLECTION, null, List.of(), null, 0);
     String absent = Samples.orderId("b");
     assertThat(data.answer(new OrderQuery.PrepareOrder(absent, CUSTOMER, unknown, 0, false)))
         .isInstanceOf(Answer.NotFound.class);

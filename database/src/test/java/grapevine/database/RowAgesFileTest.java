@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RowAgesFileTest {
-  private static final BlockAges AGES = new BlockAges(5_000, new TreeMap<>(Map.of(0L, 7L, 4L, -9L)));
+  private static final BlockAges AGES =
+      new BlockAges(5_000, new TreeMap<>(Map.of(0L, 7L, 4L, -9L)));
 
   @TempDir Path directory;
   private RowAgesFile file;

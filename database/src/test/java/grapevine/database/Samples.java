@@ -5,13 +5,13 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
@@ -79,7 +79,8 @@ final class Samples {
   }
 
   static Payload place(String key, long placedAtMillis, long totalPence) {
-    return Payload.of(Json.bytes(order(key, FulfilmentType.COLLECTION, placedAtMillis, totalPence, null)));
+    return Payload.of(
+        Json.bytes(order(key, FulfilmentType.COLLECTION, placedAtMillis, totalPence, null)));
   }
 
   static PlaceOrder order(String key, FulfilmentType service, long placedAtMillis) {
@@ -87,7 +88,11 @@ final class Samples {
   }
 
   static PlaceOrder order(
-      String key, FulfilmentType service, long placedAtMillis, long totalPence, OrderTiming timing) {
+      String key,
+      FulfilmentType service,
+      long placedAtMillis,
+      long totalPence,
+      OrderTiming timing) {
     return new PlaceOrder(
         orderId(key),
         CUSTOMER,

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import grapevine.ordering.Answer;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.BusinessDay;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.Takings;
 import java.lang.management.ManagementFactory;
@@ -132,9 +132,11 @@ class TakingsTest {
     sell("old", FulfilmentType.DELIVERY, MORNING);
     rows.commit();
     assertThat(readAhead()).as("nobody has looked yet").isZero();
-    rows.found(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
+    rows.found(
+        new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
     assertThat(readAhead()).isEqualTo(YEAR);
-    rows.found(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
+    rows.found(
+        new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
     assertThat(readAhead()).as("on the same day").isZero();
     assertThat(takings(DAY, 1).orders()).isEqualTo(1);
   }

@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
@@ -274,7 +274,14 @@ class TalkAnswersTest {
   private static Operation onOrder(Author by, String text, long atMillis) {
     String order = orderId("a");
     return new PostMessage(
-        ThreadKind.ORDER, ThreadNames.ofOrder(order), null, order, by, Role.CUSTOMER, text, atMillis);
+        ThreadKind.ORDER,
+        ThreadNames.ofOrder(order),
+        null,
+        order,
+        by,
+        Role.CUSTOMER,
+        text,
+        atMillis);
   }
 
   private static Operation direct(Author by, String from, String to, String text) {

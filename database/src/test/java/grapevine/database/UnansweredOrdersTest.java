@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.state.ListCursor;
@@ -51,7 +51,8 @@ class UnansweredOrdersTest {
 
   @Test
   void a_telephone_order_is_never_unanswered() {
-    ObjectNode order = Json.mapper().valueToTree(Samples.order("call", FulfilmentType.DELIVERY, 1_000));
+    ObjectNode order =
+        Json.mapper().valueToTree(Samples.order("call", FulfilmentType.DELIVERY, 1_000));
     rows.make("call", Json.read(order.put("byTelephone", true).toString(), Operation.class));
     rows.place("online", FulfilmentType.DELIVERY, 1_000);
     rows.commit();

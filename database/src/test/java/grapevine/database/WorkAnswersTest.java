@@ -4,24 +4,24 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.OpenOrderLists;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.IndexEntry;
-import grapevine.ordering.OperationKind;
 import grapevine.protocol.LogRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,7 +143,8 @@ class WorkAnswersTest {
 
   private OrderPage open(long atMillis) {
     return page(
-        new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, OPERATOR, true, 10, null, null, atMillis));
+        new OrderQuery.ListKitchenOrders(
+            OrderRows.RESTAURANT, OPERATOR, true, 10, null, null, atMillis));
   }
 
   private OrderPage later(long atMillis, int limit, String cursor) {
@@ -269,7 +270,8 @@ class WorkAnswersTest {
   }
 
   private OrderPage inbox(Viewer viewer, boolean openOnly, int limit, String cursor) {
-    return page(new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, viewer, openOnly, limit, cursor));
+    return page(
+        new OrderQuery.ListKitchenOrders(OrderRows.RESTAURANT, viewer, openOnly, limit, cursor));
   }
 
   private OrderPage offers(String restaurantId, int limit, String cursor, long atMillis) {

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** One user of the API, with their own token. Each call is retried until it gets a response. Not thread-safe. */
+/**
+ * One user of the API, with their own token. Each call is retried until it gets a response. Not
+ * thread-safe.
+ */
 final class ApiUser {
 
   /** Not a secret: these accounts have nothing to protect. */
@@ -44,7 +47,8 @@ final class ApiUser {
    * @param allowed adds the permission that creating an account of this role needs
    * @param patient calls with a timeout that is long enough for hashing a password
    */
-  void enterAs(String role, String name, UnaryOperator<FrontEndRequest> allowed, FrontEndCalls patient)
+  void enterAs(
+      String role, String name, UnaryOperator<FrontEndRequest> allowed, FrontEndCalls patient)
       throws InterruptedException {
     enter();
     ObjectNode account = Json.mapper().createObjectNode();
@@ -53,7 +57,8 @@ final class ApiUser {
     byte[] signUp = Json.bytes(account.put("role", role));
     Answer created =
         ask(
-            allowed.apply(FrontEndRequest.write("/v1/accounts", signUp, "account-" + name.replace(' ', '-'))),
+            allowed.apply(
+                FrontEndRequest.write("/v1/accounts", signUp, "account-" + name.replace(' ', '-'))),
             patient);
     Answer loggedIn = ask(FrontEndRequest.ask("/v1/sessions", login), patient);
     if (!created.outcome().isDone() || !loggedIn.outcome().isDone()) {

@@ -36,7 +36,9 @@ record Basket(int quantity, long totalPence) {
     return Json.bytes(order);
   }
 
-  /** Describes the order in the same form as {@link ReturnedOrder}, so that both can be compared. */
+  /**
+   * Describes the order in the same form as {@link ReturnedOrder}, so that both can be compared.
+   */
   String facts() {
     return facts(RESTAURANT, ITEM, quantity, totalPence);
   }

@@ -78,7 +78,8 @@ final class ClientSession {
     Basket basket = baskets.get(random.nextInt(baskets.size()));
     String order = household.nextOrder(name);
     int position = household.beginsToPlace(name, order, basket.facts());
-    AttemptOutcome outcome = ask(FrontEndRequest.write("/v1/orders", basket.orderBody(order), order));
+    AttemptOutcome outcome =
+        ask(FrontEndRequest.write("/v1/orders", basket.orderBody(order), order));
     if (writeEnds(position, order, outcome)) {
       remember(order);
     }

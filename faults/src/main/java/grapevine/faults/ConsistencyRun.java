@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/** One consistency check of a running cluster: customers place orders, the load stops, and then all orders are read back. */
+/**
+ * One consistency check of a running cluster: customers place orders, the load stops, and then all
+ * orders are read back.
+ */
 final class ConsistencyRun {
   private static final int SESSIONS_OF_A_HOUSEHOLD = 3;
   private static final long LOOK_EVERY_MILLIS = 50;
@@ -27,7 +30,8 @@ final class ConsistencyRun {
    * @param stage returns the current stage
    * @param progress gets the number of acknowledged writes many times a second
    */
-  ConsistencyRun(ConsistencySettings settings, long atLeast, Supplier<RunStage> stage, LongConsumer progress) {
+  ConsistencyRun(
+      ConsistencySettings settings, long atLeast, Supplier<RunStage> stage, LongConsumer progress) {
     this.settings = settings;
     this.findings = new Findings(settings.doDisksFail());
     this.atLeast = atLeast;
@@ -49,7 +53,8 @@ final class ConsistencyRun {
           .read(customerPool.all(), settings.readBack());
       customerPool.all().forEach(MultiSessionCustomer::finish);
       names.readBack(settings.readBack());
-      return new ConsistencyReport(findings, times.summary(), converged, settings.readBack(), atLeast);
+      return new ConsistencyReport(
+          findings, times.summary(), converged, settings.readBack(), atLeast);
     }
   }
 

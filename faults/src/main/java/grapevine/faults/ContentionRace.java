@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
-/** Makes many clients compete concurrently for one delivery, one unique name, ten portions of one dish, and the last order in a 15-minute slot. */
+/**
+ * Makes many clients compete concurrently for one delivery, one unique name, ten portions of one
+ * dish, and the last order in a 15-minute slot.
+ */
 final class ContentionRace {
   private static final String RESTAURANT = "dh1-3le-burger";
 
@@ -103,7 +106,11 @@ final class ContentionRace {
    * A client's whole race: it calls for one prize after the other, repeats the calls to see whether
    * the answers change, and counts its orders.
    */
-  private void race(RaceClient raceClient, int number, Map<ContestedResource, FrontEndRequest> entries, CountDownLatch start) {
+  private void race(
+      RaceClient raceClient,
+      int number,
+      Map<ContestedResource, FrontEndRequest> entries,
+      CountDownLatch start) {
     ContestedResource[] prizes = ContestedResource.values();
     try {
       enter(raceClient, number, start);
@@ -123,7 +130,9 @@ final class ContentionRace {
       if (!TimeSlotRace.isHelpful(raceClient.answer(ContestedResource.QUARTER).outcome())) {
         wrong.add("client " + number + " was not told which time slot is free");
       }
-      int due = (has(raceClient, ContestedResource.PORTION) ? 1 : 0) + (has(raceClient, ContestedResource.QUARTER) ? 1 : 0);
+      int due =
+          (has(raceClient, ContestedResource.PORTION) ? 1 : 0)
+              + (has(raceClient, ContestedResource.QUARTER) ? 1 : 0);
       int orders = raceClient.orders().orElse(-1);
       if (orders != due) {
         wrong.add("client " + number + " should have " + due + " orders, and has " + orders);
@@ -141,11 +150,13 @@ final class ContentionRace {
 
   // A few at a time, because a front end hashes few passwords at once. A client that cannot enter
   // has no outcomes, which the report shows.
-  private void enter(RaceClient raceClient, int number, CountDownLatch start) throws InterruptedException {
+  private void enter(RaceClient raceClient, int number, CountDownLatch start)
+      throws InterruptedException {
     entering.acquire();
     try {
       // Only couriers may claim a delivery.
-      raceClient.user.enterAs("COURIER", "Racer " + run + "-" + number, UnaryOperator.identity(), patientCalls);
+      raceClient.user.enterAs(
+          "COURIER", "Racer " + run + "-" + number, UnaryOperator.identity(), patientCalls);
     } finally {
       entering.release();
       start.countDown();
@@ -159,8 +170,10 @@ final class ContentionRace {
     name.put("kind", "ACCOUNT").put("name", "Race " + run);
     Map<ContestedResource, FrontEndRequest> entries = new EnumMap<>(ContestedResource.class);
     entries.put(
-        ContestedResource.CLAIM, FrontEndRequest.write("/v1/orders/" + delivery + "/claim", NO_FIELDS, key + "claim"));
-    entries.put(ContestedResource.NAME, FrontEndRequest.write("/v1/names", Json.bytes(name), key + "name"));
+        ContestedResource.CLAIM,
+        FrontEndRequest.write("/v1/orders/" + delivery + "/claim", NO_FIELDS, key + "claim"));
+    entries.put(
+        ContestedResource.NAME, FrontEndRequest.write("/v1/names", Json.bytes(name), key + "name"));
     entries.put(
         ContestedResource.PORTION,
         FrontEndRequest.write(
@@ -172,14 +185,17 @@ final class ContentionRace {
   }
 
   private void setStock(ApiUser owner) throws InterruptedException {
-    ObjectNode stock = Json.mapper().createObjectNode().put("portions", ContestedResource.PORTION.winners());
+    ObjectNode stock =
+        Json.mapper().createObjectNode().put("portions", ContestedResource.PORTION.winners());
     String path = "/v1/restaurants/" + RESTAURANT + "/menu/items/" + DISH + "/stock";
-    FrontEndRequest set = FrontEndRequest.put(path, Json.bytes(stock), run + "-stock").as(credential);
+    FrontEndRequest set =
+        FrontEndRequest.put(path, Json.bytes(stock), run + "-stock").as(credential);
     owner.prepare(set, "the stock");
   }
 
   private long price(ApiUser owner) throws InterruptedException {
-    JsonNode quote = owner.prepare(FrontEndRequest.ask("/v1/quotes", Json.bytes(basket())), "the price");
+    JsonNode quote =
+        owner.prepare(FrontEndRequest.ask("/v1/quotes", Json.bytes(basket())), "the price");
     if (!quote.path("orderable").asBoolean()) {
       throw new CannotRunException("the dish cannot be ordered: " + quote.path("issues"));
     }
@@ -189,7 +205,8 @@ final class ContentionRace {
   /** Places the order whose delivery the clients compete for. */
   private String order(ApiUser owner) throws InterruptedException {
     Basket basket = Basket.quoted(Basket.LEAST, owner.ask(Basket.quote(Basket.LEAST)).outcome());
-    FrontEndRequest order = FrontEndRequest.write("/v1/orders", basket.orderBody(run + "-delivery"), run + "-delivery");
+    FrontEndRequest order =
+        FrontEndRequest.write("/v1/orders", basket.orderBody(run + "-delivery"), run + "-delivery");
     return owner.prepare(order, "the delivery").path("id").asText();
   }
 

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until every front end reports that all replica managers have the same state and no held-back work. */
+/**
+ * Waits until every front end reports that all replica managers have the same state and no
+ * held-back work.
+ */
 record ConvergenceWait(FrontEndCalls calls, ConsistencySettings settings) {
   private static final String FORCED = "F";
   private static final long LOOK_EVERY_MILLIS = 100;

@@ -16,7 +16,8 @@ final class CustomerPool {
   /**
    * @param run part of every name, to distinguish several runs on one cluster
    */
-  CustomerPool(String run, int places, RetryingClient client, Findings findings, HistoryFile history)
+  CustomerPool(
+      String run, int places, RetryingClient client, Findings findings, HistoryFile history)
       throws InterruptedException {
     this.run = run;
     this.client = client;
@@ -24,7 +25,9 @@ final class CustomerPool {
     this.history = history;
     for (int place = 0; place < places; place++) {
       inUse.add(
-          open().orElseThrow(() -> new CannotRunException("no front end answers; start the cluster first")));
+          open()
+              .orElseThrow(
+                  () -> new CannotRunException("no front end answers; start the cluster first")));
     }
   }
 
@@ -52,7 +55,9 @@ final class CustomerPool {
         outcome
             .guest()
             .filter(guest -> outcome.isDone())
-            .map(guest -> new MultiSessionCustomer(run + "-h" + all.size(), guest, findings, history));
+            .map(
+                guest ->
+                    new MultiSessionCustomer(run + "-h" + all.size(), guest, findings, history));
     opened.ifPresent(all::add);
     return opened;
   }

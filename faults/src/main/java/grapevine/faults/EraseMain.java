@@ -31,14 +31,16 @@ public final class EraseMain extends CheckCommand {
       names = "--data",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "directory to search, with cluster.key, the directories rm1, rm2, ... and the logs")
+      description =
+          "directory to search, with cluster.key, the directories rm1, rm2, ... and the logs")
   private Path data;
 
   @Option(
       names = "--rounds",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "creating the file N here starts round N; N.STAGE appears when an erasure reaches that stage")
+      description =
+          "creating the file N here starts round N; N.STAGE appears when an erasure reaches that stage")
   private Path rounds;
 
   @Override
@@ -47,7 +49,8 @@ public final class EraseMain extends CheckCommand {
     require(Files.isDirectory(rounds), "--rounds must be a directory");
     ConsistencySettings settings = load.settings(this, 1, 0, 0, ATTEMPT_TIMEOUT, false);
     EraseFindings findings =
-        new EraseRun(settings, new PersonalDataSearch(data), rounds, () -> RunStage.in(load.control))
+        new EraseRun(
+                settings, new PersonalDataSearch(data), rounds, () -> RunStage.in(load.control))
             .go(credential(data.resolve("cluster.key")), load.progressFile()::write);
     print(findings.lines(load.atLeast));
     return findings.isGood(load.atLeast);

@@ -22,7 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/** Tests the erasure of personal data on a running cluster. In each round, customers with unique marker data place orders, and half of them are erased. Other customers order throughout. At the end, the run searches the files for every customer and reads their data back once more. */
+/**
+ * Tests the erasure of personal data on a running cluster. In each round, customers with unique
+ * marker data place orders, and half of them are erased. Other customers order throughout. At the
+ * end, the run searches the files for every customer and reads their data back once more.
+ */
 final class EraseRun {
   /** As many stay. Every second one has an account. */
   private static final int ERASED_A_ROUND = 6;
@@ -46,7 +50,11 @@ final class EraseRun {
   /**
    * @param rounds as in {@link EraseMain}
    */
-  EraseRun(ConsistencySettings settings, PersonalDataSearch search, Path rounds, Supplier<RunStage> stage) {
+  EraseRun(
+      ConsistencySettings settings,
+      PersonalDataSearch search,
+      Path rounds,
+      Supplier<RunStage> stage) {
     this.settings = settings;
     this.calls = new FrontEndCalls(settings.timeout());
     this.search = search;
@@ -55,7 +63,8 @@ final class EraseRun {
     this.kitchen = user(settings.frontEnds());
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
     this.takings =
-        FrontEndRequest.get(RESTAURANT + "/takings?from=" + today.minusDays(1) + "&to=" + today.plusDays(2));
+        FrontEndRequest.get(
+            RESTAURANT + "/takings?from=" + today.minusDays(1) + "&to=" + today.plusDays(2));
   }
 
   /**
@@ -165,7 +174,9 @@ final class EraseRun {
     for (Path member : search.members()) {
       Map<String, TraceableCustomer> missing = byMark(people);
       do {
-        missing.keySet().removeAll(PersonalDataSearch.find(List.copyOf(missing.keySet()), member).keySet());
+        missing
+            .keySet()
+            .removeAll(PersonalDataSearch.find(List.copyOf(missing.keySet()), member).keySet());
         TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
       } while (!missing.isEmpty() && !isLate(began));
       missing.forEach((mark, person) -> findings.lost(person.name(), mark + " at " + member));

@@ -106,11 +106,13 @@ public final class FaultsMain extends CheckCommand {
     require(names >= 0, "--names must not be negative");
     Duration timeout = Duration.ofSeconds(Math.min(load.patience, 2));
     long chosen = seed == null ? System.nanoTime() : seed;
-    ConsistencySettings settings = load.settings(this, sessions, names, chosen, timeout, doDisksFail);
+    ConsistencySettings settings =
+        load.settings(this, sessions, names, chosen, timeout, doDisksFail);
     long began = System.nanoTime();
     Runtime.getRuntime().addShutdownHook(new Thread(this::endBySignal, "on-signal"));
     ConsistencyReport report =
-        new ConsistencyRun(settings, load.atLeast, () -> stage(began), load.progressFile()::write).go();
+        new ConsistencyRun(settings, load.atLeast, () -> stage(began), load.progressFile()::write)
+            .go();
     print(isJson ? List.of(report.json()) : report.lines());
     return report.isGood();
   }

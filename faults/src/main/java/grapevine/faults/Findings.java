@@ -6,7 +6,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Collects the violations found in a run, and counts the successful operations. All sessions share one instance. */
+/**
+ * Collects the violations found in a run, and counts the successful operations. All sessions share
+ * one instance.
+ */
 final class Findings {
   static final int LISTED_MAX = 50;
 

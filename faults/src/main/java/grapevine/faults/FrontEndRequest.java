@@ -4,8 +4,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One request to the public API, which can be sent to any front end. A write has an idempotency key. */
-record FrontEndRequest(String method, String path, Optional<byte[]> body, Map<String, String> headers) {
+/**
+ * One request to the public API, which can be sent to any front end. A write has an idempotency
+ * key.
+ */
+record FrontEndRequest(
+    String method, String path, Optional<byte[]> body, Map<String, String> headers) {
   static final String GUEST = "Grapevine-Guest";
   static final String TOKEN = "Causal-Token";
   private static final String KEY = "Idempotency-Key";

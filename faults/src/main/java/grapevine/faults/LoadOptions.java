@@ -71,7 +71,10 @@ final class LoadOptions {
           "fail with fewer writes, paid orders or erased people (default: ${DEFAULT-VALUE})")
   long atLeast;
 
-  /** Checks the options. {@code timeout} limits one try; the others are as in {@link ConsistencySettings}. */
+  /**
+   * Checks the options. {@code timeout} limits one try; the others are as in {@link
+   * ConsistencySettings}.
+   */
   ConsistencySettings settings(
       CheckCommand command,
       int sessions,

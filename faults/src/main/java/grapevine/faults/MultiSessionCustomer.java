@@ -14,7 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One customer with several sessions, each with its own token, and the checker that verifies all their responses. After 400 orders a new customer replaces this one, which limits the size of each history. The old customer's orders are only read back at the end. */
+/**
+ * One customer with several sessions, each with its own token, and the checker that verifies all
+ * their responses. After 400 orders a new customer replaces this one, which limits the size of each
+ * history. The old customer's orders are only read back at the end.
+ */
 final class MultiSessionCustomer {
   private static final int ORDERS_MAX = 400;
 

@@ -55,7 +55,8 @@ public final class PayMain extends CheckCommand {
       names = "--refunds",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "directory that contains a file PORT.NUMBER while a refund request is in flight")
+      description =
+          "directory that contains a file PORT.NUMBER while a refund request is in flight")
   private Path refunds;
 
   @Override

@@ -12,7 +12,8 @@ import java.util.Map;
  * @param violations what went wrong apart from money, such as a step that was refused
  * @param atLeast a run with fewer paid orders fails
  */
-record PayReport(PaymentReconciler judge, List<Payment> ledger, List<String> violations, long atLeast) {
+record PayReport(
+    PaymentReconciler judge, List<Payment> ledger, List<String> violations, long atLeast) {
   boolean isGood() {
     return judge.isGood() && violations.isEmpty() && judge.paid() >= atLeast;
   }

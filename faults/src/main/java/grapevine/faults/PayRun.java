@@ -18,7 +18,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tests online payments on a running cluster. Customers run one {@link PaymentScenario} after another. When the cluster is idle again, the run reconciles the payments. */
+/**
+ * Tests online payments on a running cluster. Customers run one {@link PaymentScenario} after
+ * another. When the cluster is idle again, the run reconciles the payments.
+ */
 final class PayRun {
   private static final Logger LOG = LoggerFactory.getLogger(PayRun.class);
   private static final List<PaymentScenario> STORIES = List.of(PaymentScenario.values());
@@ -39,7 +42,11 @@ final class PayRun {
 
   private record Ended(ObservedPayment told, ApiUser customer) {}
 
-  PayRun(ConsistencySettings settings, FrontEndCalls calls, StandInClient standIn, Supplier<RunStage> stage) {
+  PayRun(
+      ConsistencySettings settings,
+      FrontEndCalls calls,
+      StandInClient standIn,
+      Supplier<RunStage> stage) {
     this.settings = settings;
     this.calls = calls;
     this.standIn = standIn;
@@ -52,7 +59,8 @@ final class PayRun {
    */
   PayReport go(String credential, long atLeast, LongConsumer progress) throws InterruptedException {
     ApiUser owner = user(settings.frontEnds(), 0);
-    PaymentTestRestaurant shop = PaymentTestRestaurant.open(standIn, owner, run, credential, calls, settings.patience());
+    PaymentTestRestaurant shop =
+        PaymentTestRestaurant.open(standIn, owner, run, credential, calls, settings.patience());
     awaitEqual();
     try (HistoryFile history = new HistoryFile(settings.history())) {
       List<Thread> threads = new ArrayList<>();
@@ -63,7 +71,8 @@ final class PayRun {
       threads.forEach(Thread::start);
       while (stage.get() != RunStage.READ_BACK || threads.stream().anyMatch(Thread::isAlive)) {
         if (violations.remainingCapacity() == 0) {
-          throw new CannotRunException("too many payment scenarios were aborted; the first: " + violations.peek());
+          throw new CannotRunException(
+              "too many payment scenarios were aborted; the first: " + violations.peek());
         }
         progress.accept(paid.get());
         TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -78,7 +87,8 @@ final class PayRun {
       int number = visits.getAndIncrement();
       PaymentScenario scenario = STORIES.get(number % STORIES.size());
       ApiUser customer = user(settings.frontEnds(), number / STORIES.size() + number);
-      PaymentScenarioRun visit = new PaymentScenarioRun(shop, customer, kitchen, run + "-" + number, pauseMillis);
+      PaymentScenarioRun visit =
+          new PaymentScenarioRun(shop, customer, kitchen, run + "-" + number, pauseMillis);
       try {
         visit.play(scenario);
       } catch (InterruptedException | RuntimeException e) {
@@ -107,7 +117,8 @@ final class PayRun {
       Optional<JsonNode> before = standIn.callsAtRest();
       TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS);
       List<Payment> ledger = standIn.ledger();
-      PaymentReconciler judge = new PaymentReconciler(ended.stream().map(Ended::told).toList(), ledger);
+      PaymentReconciler judge =
+          new PaymentReconciler(ended.stream().map(Ended::told).toList(), ledger);
       boolean isLast =
           !violations.isEmpty() || System.nanoTime() - began > settings.convergence().toNanos();
       if (isLast || (judge.isGood() && isStill(before))) {
@@ -131,7 +142,8 @@ final class PayRun {
     for (String frontEnd : settings.readBack()) {
       for (Ended order : ended) {
         ApiUser customer = user(List.of(frontEnd), 0).as(order.customer());
-        AttemptOutcome read = customer.ask(FrontEndRequest.get("/v1/orders/" + order.told().orderId())).outcome();
+        AttemptOutcome read =
+            customer.ask(FrontEndRequest.get("/v1/orders/" + order.told().orderId())).outcome();
         if (!read.isKnown()) {
           violations.offer(frontEnd + " cannot be read after the load: " + read.code());
           break;

@@ -13,7 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Reconciles the Stripe stand-in's ledger with the responses that clients got, and with the orders read back from the cluster. The cluster must be idle. An order counts once for each kind of error. */
+/**
+ * Reconciles the Stripe stand-in's ledger with the responses that clients got, and with the orders
+ * read back from the cluster. The cluster must be idle. An order counts once for each kind of
+ * error.
+ */
 final class PaymentReconciler {
   private static final int SHOWN_MAX = 10;
 

@@ -1,6 +1,9 @@
 package grapevine.faults;
 
-/** The possible sequences of events for an order that is placed for online payment. {@link PaymentScenarioRun} runs them. */
+/**
+ * The possible sequences of events for an order that is placed for online payment. {@link
+ * PaymentScenarioRun} runs them.
+ */
 enum PaymentScenario {
   COLLECTED,
   REFUNDED_IN_PARTS,

@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Runs one {@link PaymentScenario} to its end, as both the customer and the kitchen. Every call is retried until its outcome is known, so each step must succeed. Not thread-safe. */
+/**
+ * Runs one {@link PaymentScenario} to its end, as both the customer and the kitchen. Every call is
+ * retried until its outcome is known, so each step must succeed. Not thread-safe.
+ */
 final class PaymentScenarioRun {
   private static final long LOOK_EVERY_MILLIS = 250;
   private static final String REASON = "The story says so.";
@@ -28,7 +31,8 @@ final class PaymentScenarioRun {
    * @param name part of every key
    * @param pauseMillis before each step
    */
-  PaymentScenarioRun(PaymentTestRestaurant shop, ApiUser customer, ApiUser owner, String name, long pauseMillis) {
+  PaymentScenarioRun(
+      PaymentTestRestaurant shop, ApiUser customer, ApiUser owner, String name, long pauseMillis) {
     this.shop = shop;
     this.customer = customer;
     this.owner = owner;
@@ -57,7 +61,10 @@ final class PaymentScenarioRun {
         pay(page);
         step(owner, "accept", fields());
         ObjectNode less = reason();
-        less.putArray("lines").addObject().put("line", 0).put("quantity", PaymentTestRestaurant.PORTIONS - 1);
+        less.putArray("lines")
+            .addObject()
+            .put("line", 0)
+            .put("quantity", PaymentTestRestaurant.PORTIONS - 1);
         step(owner, "shorten", less);
         work("prepare", "ready");
         handOver();
@@ -159,7 +166,10 @@ final class PaymentScenarioRun {
   private void refund(String word, ObjectNode wish) throws InterruptedException {
     await(owner, "its money", shown -> shown.at("/payment/online").asText().equals("TAKEN"));
     String key = name + "-refund-" + word;
-    order = done(owner, FrontEndRequest.write(path() + "/refunds", Json.bytes(wish.put("reason", key)), key));
+    order =
+        done(
+            owner,
+            FrontEndRequest.write(path() + "/refunds", Json.bytes(wish.put("reason", key)), key));
     for (JsonNode refund : order.at("/payment/refunds")) {
       // Only the first counts as asked for, so the judge finds a second.
       if (refund.path("reason").asText().equals(key)) {
@@ -173,14 +183,16 @@ final class PaymentScenarioRun {
   }
 
   private void step(ApiUser by, String step, ObjectNode body) throws InterruptedException {
-    order = done(by, FrontEndRequest.write(path() + "/" + step, Json.bytes(body), name + "-" + step));
+    order =
+        done(by, FrontEndRequest.write(path() + "/" + step, Json.bytes(body), name + "-" + step));
   }
 
   private JsonNode done(ApiUser by, FrontEndRequest call) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(pauseMillis);
     AttemptOutcome outcome = by.ask(call).outcome();
     if (!outcome.isDone()) {
-      throw new CannotRunException(call.path() + " ended with " + outcome.code() + " " + outcome.body());
+      throw new CannotRunException(
+          call.path() + " ended with " + outcome.code() + " " + outcome.body());
     }
     return outcome.body();
   }
@@ -195,7 +207,8 @@ final class PaymentScenarioRun {
         return read.body();
       }
       if (System.nanoTime() - began > shop.patience().toNanos()) {
-        throw new CannotRunException("order " + id() + " still waits for " + what + ": " + read.body());
+        throw new CannotRunException(
+            "order " + id() + " still waits for " + what + ": " + read.body());
       }
     }
   }

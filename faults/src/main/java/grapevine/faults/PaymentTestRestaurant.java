@@ -26,8 +26,11 @@ record PaymentTestRestaurant(StandInClient standIn, long pricePence, Duration pa
       throws InterruptedException {
     takeOver(owner, run, credential, calls);
     byte[] online = Json.bytes(Map.of("onlinePayments", true));
-    owner.prepare(FrontEndRequest.put("/v1/settings", online, run + "-online").as(credential), "the settings");
-    JsonNode quote = owner.prepare(FrontEndRequest.ask("/v1/quotes", Json.bytes(basket())), "the price");
+    owner.prepare(
+        FrontEndRequest.put("/v1/settings", online, run + "-online").as(credential),
+        "the settings");
+    JsonNode quote =
+        owner.prepare(FrontEndRequest.ask("/v1/quotes", Json.bytes(basket())), "the price");
     if (!quote.path("orderable").asBoolean()) {
       throw new CannotRunException("nothing can be ordered: " + quote.path("issues"));
     }

@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Searches every byte of a running cluster's files for the marker strings that identify test customers. */
+/**
+ * Searches every byte of a running cluster's files for the marker strings that identify test
+ * customers.
+ */
 record PersonalDataSearch(Path data) {
   /** The directories of the replica managers. */
   List<Path> members() {

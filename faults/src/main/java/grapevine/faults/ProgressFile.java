@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
-/** A file that contains one number. It is replaced atomically, so that readers never see a partial write. Not thread-safe. */
+/**
+ * A file that contains one number. It is replaced atomically, so that readers never see a partial
+ * write. Not thread-safe.
+ */
 final class ProgressFile {
   private final Optional<Path> file;
   private long lastWritten = -1;

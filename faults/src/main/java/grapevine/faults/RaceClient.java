@@ -6,7 +6,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** One client in a {@link ContentionRace}, and the response that it got for each contested resource. Not thread-safe. */
+/**
+ * One client in a {@link ContentionRace}, and the response that it got for each contested resource.
+ * Not thread-safe.
+ */
 final class RaceClient {
   final ApiUser user;
   private final Map<ContestedResource, Answer> answers = new EnumMap<>(ContestedResource.class);
@@ -24,7 +27,8 @@ final class RaceClient {
   }
 
   /** Repeats the call through the next front end. Returns whether the answer is the same. */
-  boolean getsSameAnswer(ContestedResource prize, FrontEndRequest call) throws InterruptedException {
+  boolean getsSameAnswer(ContestedResource prize, FrontEndRequest call)
+      throws InterruptedException {
     AttemptOutcome first = answers.get(prize).outcome();
     AttemptOutcome again = user.ask(call).outcome();
     return first.kind() == again.kind()

@@ -74,7 +74,8 @@ public final class RaceMain extends CheckCommand {
     ProgressFile known = new ProgressFile(Optional.ofNullable(progress));
     Duration all = Duration.ofSeconds(patience);
     RaceReport report =
-        new ContentionRace(frontEnds, clients, newRun(), credential(clusterKey), all, known::write).go();
+        new ContentionRace(frontEnds, clients, newRun(), credential(clusterKey), all, known::write)
+            .go();
     print(isJson ? List.of(report.json()) : report.lines());
     return report.isGood();
   }

@@ -39,7 +39,10 @@ record RaceReport(List<Row> rows, List<String> wrong) {
     List<Row> rows = new ArrayList<>();
     for (ContestedResource prize : ContestedResource.values()) {
       List<Answer> all =
-          raceClients.stream().map(raceClient -> raceClient.answer(prize)).filter(Objects::nonNull).toList();
+          raceClients.stream()
+              .map(raceClient -> raceClient.answer(prize))
+              .filter(Objects::nonNull)
+              .toList();
       rows.add(row(prize, all, raceClients.size()));
     }
     return new RaceReport(rows, wrong);

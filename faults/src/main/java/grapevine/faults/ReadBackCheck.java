@@ -13,7 +13,8 @@ record ReadBackCheck(FrontEndCalls calls, Duration patience, Findings findings) 
   private static final int PAGES_MAX = 1_000;
   private static final int TOKENS_MAX = 8;
 
-  void read(List<MultiSessionCustomer> customerPool, List<String> frontEnds) throws InterruptedException {
+  void read(List<MultiSessionCustomer> customerPool, List<String> frontEnds)
+      throws InterruptedException {
     for (String frontEnd : frontEnds) {
       for (MultiSessionCustomer household : customerPool) {
         if (!read(household, frontEnd)) {
@@ -31,7 +32,8 @@ record ReadBackCheck(FrontEndCalls calls, Duration patience, Findings findings) 
     }
   }
 
-  private boolean read(MultiSessionCustomer household, String frontEnd) throws InterruptedException {
+  private boolean read(MultiSessionCustomer household, String frontEnd)
+      throws InterruptedException {
     List<ReturnedOrder> shown = new ArrayList<>();
     String cursor = "";
     for (int page = 0; page < PAGES_MAX; page++) {
@@ -68,7 +70,8 @@ record ReadBackCheck(FrontEndCalls calls, Duration patience, Findings findings) 
     return outcome.isDone();
   }
 
-  private AttemptOutcome ask(String frontEnd, MultiSessionCustomer household, String path, List<String> tokens)
+  private AttemptOutcome ask(
+      String frontEnd, MultiSessionCustomer household, String path, List<String> tokens)
       throws InterruptedException {
     Optional<String> token =
         tokens.isEmpty() ? Optional.empty() : Optional.of(String.join(",", tokens));

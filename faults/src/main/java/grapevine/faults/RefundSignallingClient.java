@@ -7,7 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends API calls, and keeps a marker file while a refund request is in flight, so that a script can kill the front end at that moment. The file's name is the front end's port, a dot and a number. */
+/**
+ * Sends API calls, and keeps a marker file while a refund request is in flight, so that a script
+ * can kill the front end at that moment. The file's name is the front end's port, a dot and a
+ * number.
+ */
 final class RefundSignallingClient extends FrontEndCalls {
   private final AtomicLong tries = new AtomicLong();
   private final Path directory;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.faults.requests.Caller;
-import grapevine.faults.requests.RequestFuzzer;
 import grapevine.faults.requests.FuzzReport;
+import grapevine.faults.requests.RequestFuzzer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,11 +104,14 @@ public final class RequestsMain extends CheckCommand {
         Json.mapper().createObjectNode().put("name", name).put("password", PASSWORD);
     byte[] login = Json.bytes(account);
     byte[] signUp = Json.bytes(account.put("role", role));
-    done(calls, FrontEndRequest.write("/v1/accounts", signUp, role + "-" + run).as(credential(clusterKey)));
+    done(
+        calls,
+        FrontEndRequest.write("/v1/accounts", signUp, role + "-" + run).as(credential(clusterKey)));
     return done(calls, FrontEndRequest.ask("/v1/sessions", login)).body().path("session").asText();
   }
 
-  private AttemptOutcome done(FrontEndCalls calls, FrontEndRequest call) throws InterruptedException {
+  private AttemptOutcome done(FrontEndCalls calls, FrontEndRequest call)
+      throws InterruptedException {
     AttemptOutcome outcome = calls.send(frontEnds.get(0), call);
     if (!outcome.isDone()) {
       throw new CannotRunException(call.path() + " failed: " + outcome.code());

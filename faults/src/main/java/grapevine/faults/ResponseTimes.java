@@ -3,7 +3,10 @@ package grapevine.faults;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Measures the response times of operations, and counts failed attempts. All sessions share one instance. */
+/**
+ * Measures the response times of operations, and counts failed attempts. All sessions share one
+ * instance.
+ */
 final class ResponseTimes {
   private static final long SOON_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -6,7 +6,11 @@ import grapevine.simulator.history.ObservedOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An order from an API response, converted for the history checker. The checker identifies an order by the name of the write that placed it, because the order's id is known only later. The order's note contains that name. */
+/**
+ * An order from an API response, converted for the history checker. The checker identifies an order
+ * by the name of the write that placed it, because the order's id is known only later. The order's
+ * note contains that name.
+ */
 record ReturnedOrder(String id, ObservedOrder seen) {
   static ReturnedOrder of(JsonNode order) {
     String name = order.path("note").asText("order without a note");
@@ -22,7 +26,8 @@ record ReturnedOrder(String id, ObservedOrder seen) {
       writes.add(write(name, event.path("status").asText()));
     }
     OrderStatus status = status(order.path("status").asText());
-    return new ReturnedOrder(order.path("id").asText(), new ObservedOrder(name, status, facts, writes));
+    return new ReturnedOrder(
+        order.path("id").asText(), new ObservedOrder(name, status, facts, writes));
   }
 
   static List<ReturnedOrder> page(JsonNode page) {

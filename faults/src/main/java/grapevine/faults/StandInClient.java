@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Pays on the checkout pages of the Stripe stand-in, and reads its ledger. All threads share one instance. */
+/**
+ * Pays on the checkout pages of the Stripe stand-in, and reads its ledger. All threads share one
+ * instance.
+ */
 final class StandInClient {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -29,7 +32,8 @@ final class StandInClient {
   /** Presses the button. A page that is closed by now takes no money, and that is no error. */
   void pay(String page) throws InterruptedException {
     if (!page.startsWith(url + "/")) {
-      throw new CannotRunException(page + " is not a page of the stand-in; see --stripe-url of replica");
+      throw new CannotRunException(
+          page + " is not a page of the stand-in; see --stripe-url of replica");
     }
     send(
         HttpRequest.newBuilder(URI.create(page))
@@ -60,7 +64,8 @@ final class StandInClient {
       HttpResponse<String> answer =
           http.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() >= 400) {
-        throw new CannotRunException("the stand-in answers " + answer.statusCode() + ": " + answer.body());
+        throw new CannotRunException(
+            "the stand-in answers " + answer.statusCode() + ": " + answer.body());
       }
       return answer.body();
     } catch (IOException e) {

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 
-/** Sets up a race for the last order in a 15-minute slot, at a restaurant that accepts one order per slot. The background load of {@link ConsistencyRun} uses different restaurants. */
+/**
+ * Sets up a race for the last order in a 15-minute slot, at a restaurant that accepts one order per
+ * slot. The background load of {@link ConsistencyRun} uses different restaurants.
+ */
 final class TimeSlotRace {
   private static final String RESTAURANT = "dh1-3le-pizza";
   private static final String PATH = "/v1/restaurants/" + RESTAURANT;
@@ -22,7 +25,8 @@ final class TimeSlotRace {
   static TimeSlotRace prepare(ApiUser owner, String credential) throws InterruptedException {
     ask(owner, FrontEndRequest.put(PATH + "/slots", LIMIT, "one-a-quarter").as(credential));
     LocalDate tomorrow = LocalDate.now(ZoneId.of("Europe/London")).plusDays(1);
-    JsonNode slots = ask(owner, FrontEndRequest.get(PATH + "/slots?date=" + tomorrow)).path("slots");
+    JsonNode slots =
+        ask(owner, FrontEndRequest.get(PATH + "/slots?date=" + tomorrow)).path("slots");
     JsonNode menu = ask(owner, FrontEndRequest.get(PATH + "/menu"));
     ObjectNode order = Json.mapper().createObjectNode();
     order

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** A test customer whose name, phone number, address and messages are unique, so that a byte search can find them in files. Not thread-safe. */
+/**
+ * A test customer whose name, phone number, address and messages are unique, so that a byte search
+ * can find them in files. Not thread-safe.
+ */
 final class TraceableCustomer {
   /** A voucher with a limit makes an order a forced update. */
   static final String VOUCHER = "ERASE-TEST";
@@ -82,13 +85,15 @@ final class TraceableCustomer {
   String askToBeErased() throws InterruptedException {
     byte[] body = Json.bytes(hasAccount ? Map.of("password", ApiUser.PASSWORD) : Map.of());
     return customer
-        .prepare(FrontEndRequest.write("/v1/erasures", body, key + "-erase"), "the erasure of " + name)
+        .prepare(
+            FrontEndRequest.write("/v1/erasures", body, key + "-erase"), "the erasure of " + name)
         .path("id")
         .asText();
   }
 
   /** The person must still see all of their own. */
-  void readKept(ApiUser device, String frontEnd, EraseFindings findings) throws InterruptedException {
+  void readKept(ApiUser device, String frontEnd, EraseFindings findings)
+      throws InterruptedException {
     for (Map.Entry<String, Long> order : penceByOrder.entrySet()) {
       Read read = read(device.as(customer), order.getKey());
       if (read.pence != order.getValue() || !marks().stream().allMatch(read.text::contains)) {
@@ -117,7 +122,11 @@ final class TraceableCustomer {
     JsonNode shown = reader.ask(FrontEndRequest.get("/v1/orders/" + order)).outcome().body();
     String messages =
         hasWritten
-            ? reader.ask(FrontEndRequest.get("/v1/orders/" + order + "/messages")).outcome().body().toString()
+            ? reader
+                .ask(FrontEndRequest.get("/v1/orders/" + order + "/messages"))
+                .outcome()
+                .body()
+                .toString()
             : "";
     return new Read(shown.path("totalPence").asLong(-1), shown + messages);
   }

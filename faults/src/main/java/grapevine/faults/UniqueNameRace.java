@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes two customers request the same unique names concurrently. These requests are forced updates, which go through the forced log: exactly one customer may get each name, and must keep it. Both customers' threads share this object. */
+/**
+ * Makes two customers request the same unique names concurrently. These requests are forced
+ * updates, which go through the forced log: exactly one customer may get each name, and must keep
+ * it. Both customers' threads share this object.
+ */
 final class UniqueNameRace {
   private static final int CONTENDERS = 2;
 
@@ -58,7 +62,8 @@ final class UniqueNameRace {
     private AttemptOutcome ask(RetryingClient by, int name) throws InterruptedException {
       ObjectNode wanted = Json.mapper().createObjectNode();
       wanted.put("kind", "ACCOUNT").put("name", text(name));
-      FrontEndRequest call = FrontEndRequest.write("/v1/names", Json.bytes(wanted), run + "-" + who + "-" + name);
+      FrontEndRequest call =
+          FrontEndRequest.write("/v1/names", Json.bytes(wanted), run + "-" + who + "-" + name);
       AttemptOutcome outcome = by.call(call.from(guest, token));
       guest = guest.or(outcome::guest);
       token = outcome.token().or(() -> token);

@@ -1,2 +1,5 @@
-/** Simulated customers that use a running cluster, verify all its responses, and report any violations. */
+/**
+ * Simulated customers that use a running cluster, verify all its responses, and report any
+ * violations.
+ */
 package grapevine.faults;

@@ -114,7 +114,8 @@ class ConsistencyRunTest {
   }
 
   /** The load ends after a number of writes, so that the speed of the machine does not matter. */
-  private static ConsistencyReport run(FakeFrontEnd frontEnd, long writes, long atLeast, boolean doDisksFail)
+  private static ConsistencyReport run(
+      FakeFrontEnd frontEnd, long writes, long atLeast, boolean doDisksFail)
       throws InterruptedException {
     ConsistencySettings settings =
         new ConsistencySettings(

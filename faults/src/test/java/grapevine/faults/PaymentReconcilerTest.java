@@ -22,10 +22,14 @@ class PaymentReconcilerTest {
   private static final String LOST = "0 twice, 1 lost, 0 kept without food";
   private static final String KEPT = "0 twice, 0 lost, 1 kept without food";
 
-  private static final ObservedPayment SERVED = new ObservedPayment("o", "COMPLETED", PRICE, true, 0, Map.of());
-  private static final ObservedPayment SHORTENED = new ObservedPayment("o", "COMPLETED", 1_500, true, 0, Map.of());
-  private static final ObservedPayment AT_DOOR = new ObservedPayment("o", "COMPLETED", PRICE, false, PRICE, Map.of());
-  private static final ObservedPayment REJECTED = new ObservedPayment("o", "REJECTED", PRICE, true, 0, Map.of());
+  private static final ObservedPayment SERVED =
+      new ObservedPayment("o", "COMPLETED", PRICE, true, 0, Map.of());
+  private static final ObservedPayment SHORTENED =
+      new ObservedPayment("o", "COMPLETED", 1_500, true, 0, Map.of());
+  private static final ObservedPayment AT_DOOR =
+      new ObservedPayment("o", "COMPLETED", PRICE, false, PRICE, Map.of());
+  private static final ObservedPayment REJECTED =
+      new ObservedPayment("o", "REJECTED", PRICE, true, 0, Map.of());
   private static final ObservedPayment REFUNDED =
       new ObservedPayment("o", "COMPLETED", PRICE, true, 0, Map.of("r", 100L));
 
@@ -114,7 +118,8 @@ class PaymentReconcilerTest {
   }
 
   /** The order is read back as it agrees with the ledger, and then changed. */
-  private static String verdict(ObservedPayment told, UnaryOperator<ObjectNode> change, Payment... ledger) {
+  private static String verdict(
+      ObservedPayment told, UnaryOperator<ObjectNode> change, Payment... ledger) {
     ObjectNode order = Json.mapper().createObjectNode();
     order.put("status", told.status()).put("totalPence", told.pricePence());
     ObjectNode book = order.putObject("payment");

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The command-line options for HTTPS, trusted proxies, Stripe's webhook secret and playground mode, in which anyone may inject faults. */
+/**
+ * The command-line options for HTTPS, trusted proxies, Stripe's webhook secret and playground mode,
+ * in which anyone may inject faults.
+ */
 final class AccessOptions {
   @Option(
       names = "--tls-certificate",

@@ -1,7 +1,7 @@
 package grapevine.frontend;
 
-import grapevine.common.ServerCommand;
 import grapevine.common.HostPort;
+import grapevine.common.ServerCommand;
 import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.ThreadScheduler;
@@ -30,7 +30,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The command-line entry point of a front end. It exits with status 2 and a one-line message if the arguments are wrong, and with status 1 if it cannot listen on its port or has to stop. */
+/**
+ * The command-line entry point of a front end. It exits with status 2 and a one-line message if the
+ * arguments are wrong, and with status 1 if it cannot listen on its port or has to stop.
+ */
 @Command(
     name = "frontend",
     description =

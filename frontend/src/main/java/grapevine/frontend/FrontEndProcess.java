@@ -21,7 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Starts and stops all components of one front end. It binds the port first and stops the event loop last. */
+/**
+ * Starts and stops all components of one front end. It binds the port first and stops the event
+ * loop last.
+ */
 public final class FrontEndProcess {
   private final ProcessMetrics process = new ProcessMetrics();
   private final FrontEndMetrics metrics;

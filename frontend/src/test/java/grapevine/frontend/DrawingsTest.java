@@ -3,9 +3,9 @@ package grapevine.frontend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.restaurants.Catalogue;
-import grapevine.ordering.shops.DemoIllustrations;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.shops.DemoIllustrations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,9 @@ class DrawingsTest {
       Restaurant restaurant = demo.restaurant(id).orElseThrow();
       used.add(DemoIllustrations.ofCuisine(restaurant.cuisine()).orElseThrow());
       for (Menu.Category category : restaurant.menu().categories()) {
-        category.items().forEach(dish -> DemoIllustrations.ofDish(dish.name()).ifPresent(used::add));
+        category
+            .items()
+            .forEach(dish -> DemoIllustrations.ofDish(dish.name()).ifPresent(used::add));
       }
     }
 

@@ -16,21 +16,21 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
-import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -127,7 +127,8 @@ final class Scene {
           case MANAGER -> List.of(new SetStaffRole(at, id, StaffRole.MANAGER));
           case COOK -> List.of(new SetStaffRole(at, id, StaffRole.COOK));
           case DRIVER -> List.of(new SetStaffRole(at, id, StaffRole.DRIVER));
-          case REMOVED_COOK -> List.of(new SetStaffRole(at, id, StaffRole.COOK), new SetStaffRole(at, id, null));
+          case REMOVED_COOK ->
+              List.of(new SetStaffRole(at, id, StaffRole.COOK), new SetStaffRole(at, id, null));
           default -> List.of();
         };
     decisions.forEach(frontEnd.cluster()::force);
@@ -151,7 +152,8 @@ final class Scene {
     if (path.startsWith("/v1/links/")) {
       names.put("secret", "secret" + number);
       long expiry = frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS;
-      OneTimeLink link = new OneTimeLink(OneTimeLink.Purpose.OWNER, null, null, null, null, null, expiry);
+      OneTimeLink link =
+          new OneTimeLink(OneTimeLink.Purpose.OWNER, null, null, null, null, null, expiry);
       frontEnd.cluster().force(new IssueLink(OneTimeLink.idOf("secret" + number), link));
     }
     if (path.startsWith("/v1/mail-links/") && !names.containsKey("secret")) {

@@ -38,9 +38,13 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /**
- * Builds the jars that {@code ./grapevine} runs, with a single run of javac. Maven is used only to resolve the libraries. The output is separate from Maven's, so that neither build mistakes the other's files for up-to-date results.
+ * Builds the jars that {@code ./grapevine} runs, with a single run of javac. Maven is used only to
+ * resolve the libraries. The output is separate from Maven's, so that neither build mistakes the
+ * other's files for up-to-date results.
  *
- * <p>A build never disturbs a running process. Each program's jar contains all the Grapevine classes that it needs, and is replaced by renaming. Library file names include their version, and libraries are only ever added.
+ * <p>A build never disturbs a running process. Each program's jar contains all the Grapevine
+ * classes that it needs, and is replaced by renaming. Library file names include their version, and
+ * libraries are only ever added.
  *
  * <p>Java runs this file directly from source, so it must not use any other class of the launcher.
  */
@@ -100,7 +104,8 @@ public final class Build {
       }
       // A cluster runs without the gallery, so a scenario that fails must not stop the build.
       if (parts.contains(FRONT_END) && !hasGallery) {
-        System.err.println("grapevine: the gallery could not be built; see " + root.resolve(GALLERY_LOG));
+        System.err.println(
+            "grapevine: the gallery could not be built; see " + root.resolve(GALLERY_LOG));
       }
       for (String part : parts) {
         pack(part, classes);
@@ -177,7 +182,8 @@ public final class Build {
 
   /**
    * Plays the simulator's scenarios to generate the pages that the front end serves at /gallery. To
-   * save time, javac gets only the generator's source file, and finds the other classes that it needs.
+   * save time, javac gets only the generator's source file, and finds the other classes that it
+   * needs.
    */
   private boolean buildGallery() throws IOException, InterruptedException {
     Path classes = emptied(root.resolve("target/gallery-classes"));
@@ -188,7 +194,8 @@ public final class Build {
       classPath.add(root.resolve(module + "/src/main/resources").toString());
     }
     Path pages = emptied(root.resolve(GALLERY));
-    Path source = root.resolve(SIMULATOR + "/src/main/java/" + GALLERY_MAIN.replace('.', '/') + ".java");
+    Path source =
+        root.resolve(SIMULATOR + "/src/main/java/" + GALLERY_MAIN.replace('.', '/') + ".java");
     boolean isBuilt =
         javac(classes, classPath.toString(), List.of("-proc:none", source.toString()))
             && runGallery(classPath.toString(), pages);
@@ -196,7 +203,8 @@ public final class Build {
     return isBuilt;
   }
 
-  private boolean runGallery(String classPath, Path pages) throws IOException, InterruptedException {
+  private boolean runGallery(String classPath, Path pages)
+      throws IOException, InterruptedException {
     Process generator =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Creates the JVM class data archives that let replica managers, front ends and clients start faster. Errors are not fatal: without an archive, a process only starts more slowly.
+ * Creates the JVM class data archives that let replica managers, front ends and clients start
+ * faster. Errors are not fatal: without an archive, a process only starts more slowly.
  */
 public final class ClassArchives {
   private static final List<String> PARTS = List.of("replica", "frontend", "client");
@@ -169,7 +170,8 @@ public final class ClassArchives {
   }
 
   private LauncherException failure(String part) {
-    return new LauncherException(log(part).lines().reduce(part + " failed", (earlier, last) -> last));
+    return new LauncherException(
+        log(part).lines().reduce(part + " failed", (earlier, last) -> last));
   }
 
   private String log(String part) {

@@ -19,7 +19,8 @@ public final class LauncherMain {
     } catch (LauncherException failure) {
       code = failure.exitCode;
       if (failure.getMessage() != null) {
-        String help = code == LauncherException.USAGE ? "; see " + installation.launcher() + " --help" : "";
+        String help =
+            code == LauncherException.USAGE ? "; see " + installation.launcher() + " --help" : "";
         installation.complain(failure.getMessage() + help);
       }
     } catch (IOException | InvalidPathException e) {
@@ -35,14 +36,16 @@ public final class LauncherMain {
     }
     String data = Objects.requireNonNullElse(options.data, installation.defaultData());
     if (data.isEmpty()) {
-      throw new LauncherException("there is no home directory for the data; choose a directory with --data");
+      throw new LauncherException(
+          "there is no home directory for the data; choose a directory with --data");
     }
     LocalCluster cluster = new LocalCluster(installation, data);
     if (options.isStart()) {
       return new StartCommand(cluster, options).run();
     }
     if (!cluster.exists()) {
-      throw new LauncherException(data + " is not a Grapevine data directory; choose one with --data");
+      throw new LauncherException(
+          data + " is not a Grapevine data directory; choose one with --data");
     }
     switch (options.mode) {
       case "status" -> ProcessStatus.print(cluster, options.isJson);

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The parsed command line of {@code launch.sh}.
- */
+/** The parsed command line of {@code launch.sh}. */
 final class LauncherOptions {
   private static final int CLIENTS_MAX = 99;
 
@@ -186,7 +184,8 @@ final class LauncherOptions {
   private String mailServer(String option) {
     String url = line(option);
     if (url.contains("@")) {
-      throw wrong(option + " must not contain credentials: give --mail-user and --mail-password-file");
+      throw wrong(
+          option + " must not contain credentials: give --mail-user and --mail-password-file");
     }
     return url;
   }

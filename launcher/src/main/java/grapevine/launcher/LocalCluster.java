@@ -21,9 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A cluster on this machine: its data directory and the processes that use it.
- */
+/** A cluster on this machine: its data directory and the processes that use it. */
 final class LocalCluster {
   private static final Path PROC = Path.of("/proc");
   private static final String ARCHIVER = "archives";
@@ -99,7 +97,8 @@ final class LocalCluster {
   /** Prevents two launchers from starting the same processes, until {@link #unlock} or the end. */
   void lock() throws IOException {
     if (!tryLock()) {
-      throw new LauncherException("another " + installation.name() + " is starting the cluster in " + data);
+      throw new LauncherException(
+          "another " + installation.name() + " is starting the cluster in " + data);
     }
   }
 

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends HTTP requests to processes on this machine. It avoids the JDK's {@code HttpClient}, which takes longer to load than a request takes.
+ * Sends HTTP requests to processes on this machine. It avoids the JDK's {@code HttpClient}, which
+ * takes longer to load than a request takes.
  */
 final class LocalHttp {
   static final int PATIENT_MILLIS = 10_000;
@@ -25,7 +26,8 @@ final class LocalHttp {
   static boolean isListening(int port) {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
-          new InetSocketAddress(InetAddress.getAllByName(ClusterConfig.HOST)[0], port), QUICK_MILLIS);
+          new InetSocketAddress(InetAddress.getAllByName(ClusterConfig.HOST)[0], port),
+          QUICK_MILLIS);
       return true;
     } catch (IOException refused) {
       return false;

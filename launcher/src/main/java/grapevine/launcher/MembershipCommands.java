@@ -75,7 +75,8 @@ final class MembershipCommands {
 
   private void retireReplica(String name) throws IOException {
     requireOneOf(settings.replicas(), "replica manager", name);
-    Optional<String> other = cluster.listeningReplica(ClusterConfig.without(name, settings.replicas()));
+    Optional<String> other =
+        cluster.listeningReplica(ClusterConfig.without(name, settings.replicas()));
     if (other.isEmpty()) {
       throw new LauncherException(
           "no other replica manager in %s is running, so %s cannot be removed; start the others first: %s"

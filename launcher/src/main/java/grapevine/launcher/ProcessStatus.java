@@ -6,16 +6,15 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/**
- * One process in the output of {@code --status}. The pid is null if the process is not running.
- */
+/** One process in the output of {@code --status}. The pid is null if the process is not running. */
 record ProcessStatus(String name, Long pid, String url, String status) {
   private static final String LINE = "%-7s %-9s %-8s %-10s %s%n";
 
   static void print(LocalCluster cluster, boolean isJson) {
     List<ProcessStatus> all = of(cluster);
     if (isJson) {
-      System.out.println(all.stream().map(ProcessStatus::json).collect(Collectors.joining(",", "[", "]")));
+      System.out.println(
+          all.stream().map(ProcessStatus::json).collect(Collectors.joining(",", "[", "]")));
       return;
     }
     System.out.printf(LINE, "NAME", "KIND", "PID", "STATUS", "URL");

@@ -12,7 +12,9 @@ import java.util.StringJoiner;
 /**
  * Waits until newly started processes can serve customers, however slow the machine is.
  *
- * <p>Responding is not enough, because an order must reach two disks. A replica manager is ready when every front end sends it calls. A front end is ready when it has answered a customer's request.
+ * <p>Responding is not enough, because an order must reach two disks. A replica manager is ready
+ * when every front end sends it calls. A front end is ready when it has answered a customer's
+ * request.
  */
 final class ReadinessWaiter {
   static final int REPORT_SECONDS = 5;

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Fetches the one-time link for setting up a new cluster in the browser. The first person to open the link becomes the operator, so it is only shown to the user and never saved.
+ * Fetches the one-time link for setting up a new cluster in the browser. The first person to open
+ * the link becomes the operator, so it is only shown to the user and never saved.
  */
 record SetUpLink(LocalCluster cluster) {
   private static final Path OUTPUT = Path.of("/dev/fd/1");
@@ -34,7 +35,8 @@ record SetUpLink(LocalCluster cluster) {
   void print() throws IOException {
     LauncherException silent =
         new LauncherException(
-            "the cluster is not responding; start the missing processes: " + cluster.command("--detach"));
+            "the cluster is not responding; start the missing processes: "
+                + cluster.command("--detach"));
     String frontEnd =
         cluster.settings.frontEnds().stream()
             .filter(cluster::isServing)
@@ -50,7 +52,8 @@ record SetUpLink(LocalCluster cluster) {
 
   /** Empty if the cluster does not say. */
   private Optional<Boolean> isNeeded(String frontEnd) {
-    return LocalHttp.get(cluster.settings.url(frontEnd) + "/v1/settings", LocalHttp.PATIENT_MILLIS, Map.of())
+    return LocalHttp.get(
+            cluster.settings.url(frontEnd) + "/v1/settings", LocalHttp.PATIENT_MILLIS, Map.of())
         .map(settings -> settings.contains("\"needsSetUp\":true"));
   }
 

@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Runs external programs. A command is passed as arguments and lists of arguments.
- */
+/** Runs external programs. A command is passed as arguments and lists of arguments. */
 final class Shell {
   private Shell() {}
 

@@ -4,7 +4,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Catches Ctrl-C, SIGTERM and SIGHUP with a shutdown hook. The hook keeps the JVM alive, so that the main thread can clean up and choose the exit code.
+ * Catches Ctrl-C, SIGTERM and SIGHUP with a shutdown hook. The hook keeps the JVM alive, so that
+ * the main thread can clean up and choose the exit code.
  */
 final class Signals {
   private static volatile boolean hasArrived;

@@ -11,7 +11,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Starts the cluster's processes that are not running. Without {@code --detach}, it stays in the foreground until the user quits.
+ * Starts the cluster's processes that are not running. Without {@code --detach}, it stays in the
+ * foreground until the user quits.
  */
 final class StartCommand {
   /** Long enough to see that the others go on without a killed process. */
@@ -147,7 +148,8 @@ final class StartCommand {
         Files.createDirectories(data.resolve(ClusterConfig.STAND_IN));
       }
     } catch (IOException e) {
-      throw new LauncherException("cannot write to " + data + "; choose another directory with --data");
+      throw new LauncherException(
+          "cannot write to " + data + "; choose another directory with --data");
     }
     cluster.saveSettings();
     writeOnce(cluster.key(), newKey());

@@ -1,8 +1,6 @@
 package grapevine.launcher;
 
-/**
- * Measures elapsed whole seconds, unaffected by changes to the system clock.
- */
+/** Measures elapsed whole seconds, unaffected by changes to the system clock. */
 final class Stopwatch {
   private long startNanos = System.nanoTime();
 

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Runs the terminal clients in the current terminal. Several clients are shown side by side with tmux.
+ * Runs the terminal clients in the current terminal. Several clients are shown side by side with
+ * tmux.
  */
 final class TerminalClients {
   private final LocalCluster cluster;

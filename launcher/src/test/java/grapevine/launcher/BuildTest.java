@@ -38,8 +38,7 @@ class BuildTest {
         </project>
         """);
     for (String file :
-        List.of(
-            "docs/a.yaml", "docs/other", "docs/pages/b.html", "base/src/main/resources/same")) {
+        List.of("docs/a.yaml", "docs/other", "docs/pages/b.html", "base/src/main/resources/same")) {
       writeOld(file, file);
     }
     writeOld("app/src/main/resources/same", "the part's own");
@@ -125,7 +124,8 @@ class BuildTest {
   @Test
   void the_jar_of_the_front_end_has_the_gallery_but_not_its_generator() throws Exception {
     assertThat(frontEndJarWith("Files.writeString(Path.of(arguments[1], \"r1.html\"), \"\");"))
-        .containsExactly("META-INF/MANIFEST.MF", "grapevine/frontend/Main.class", "web/gallery/r1.html");
+        .containsExactly(
+            "META-INF/MANIFEST.MF", "grapevine/frontend/Main.class", "web/gallery/r1.html");
   }
 
   @Test
@@ -150,7 +150,8 @@ class BuildTest {
         """
             .formatted(generator));
     assertThat(new Build(root).run(List.of("frontend"))).isTrue();
-    try (JarFile built = new JarFile(root.resolve("frontend/target/grapevine-frontend.jar").toFile())) {
+    try (JarFile built =
+        new JarFile(root.resolve("frontend/target/grapevine-frontend.jar").toFile())) {
       return built.stream().map(JarEntry::getName).toList();
     }
   }

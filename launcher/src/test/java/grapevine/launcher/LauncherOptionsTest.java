@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LauncherOptionsTest {
   @Test
   void options_and_numbers_come_in_any_order() {
-    LauncherOptions options = parse("2 --port=9000 5 --playground --detach --tls-key key.pem 0 --data=a=b");
+    LauncherOptions options =
+        parse("2 --port=9000 5 --playground --detach --tls-key key.pem 0 --data=a=b");
 
     assertThat(options.mode).isEqualTo("detach");
     assertThat(options.data).isEqualTo("a=b");

@@ -152,7 +152,8 @@ class LauncherTest {
   void a_process_that_ends_while_starting_shows_its_log() throws Exception {
     release.writeJar("replica", "Missing");
     assertThat(launch(1, "--port", port, 1, 1))
-        .containsSubsequence("launch.sh: rm1 exited while starting", "the last lines of", "Missing");
+        .containsSubsequence(
+            "launch.sh: rm1 exited while starting", "the last lines of", "Missing");
     assertThat(processes.known()).isEmpty();
   }
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses the fourteen allergens that UK food businesses must declare (Food Information Regulations 2014). Customers may rely on the result, so a list with any unrecognised entry counts as undeclared.
+ * Parses the fourteen allergens that UK food businesses must declare (Food Information Regulations
+ * 2014). Customers may rely on the result, so a list with any unrecognised entry counts as
+ * undeclared.
  */
 final class Allergens {
   private static final String SEPARATORS = ",;/|&+•().";

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Splits a list that is written in one cell, such as "Milk, eggs and fish".
- */
+/** Splits a list that is written in one cell, such as "Milk, eggs and fish". */
 final class CellListSplitter {
   private CellListSplitter() {}
 

@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Detects the character encoding of a menu file from its bytes alone. It accepts only encodings that the bytes prove, because statistical detectors mistook short Chinese and Korean menus for Western ones.
+ * Detects the character encoding of a menu file from its bytes alone. It accepts only encodings
+ * that the bytes prove, because statistical detectors mistook short Chinese and Korean menus for
+ * Western ones.
  */
 final class CharsetDetector {
   private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
@@ -66,7 +68,8 @@ final class CharsetDetector {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == REPLACEMENT) {
-        throw new FileRejectedException(FileRejectionReason.ENCODING_UNKNOWN); // a byte that Windows-1252 does not have
+        throw new FileRejectedException(
+            FileRejectionReason.ENCODING_UNKNOWN); // a byte that Windows-1252 does not have
       }
       others = c < 0x80 ? 0 : others + 1;
       letters = c < 0x80 ? 0 : letters + (Character.isLetter(c) ? 1 : 0);

@@ -3,7 +3,8 @@ package grapevine.menus;
 import java.util.Locale;
 
 /**
- * Reads a menu from a Clover inventory export. Clover exports categories and modifiers in separate files, so they are not read.
+ * Reads a menu from a Clover inventory export. Clover exports categories and modifiers in separate
+ * files, so they are not read.
  */
 final class CloverReader {
   private CloverReader() {}
@@ -18,7 +19,8 @@ final class CloverReader {
       dish.name = table.text(row, ColumnRole.NAME, "name");
       dish.description = table.text(row, ColumnRole.DESCRIPTION, "description");
       dish.onMenu = !AvailabilityParser.isYes(table.cell(row, ColumnRole.AVAILABLE, "hidden"));
-      dish.isDish = !AvailabilityParser.isYes(table.cell(row, ColumnRole.STRUCTURE, "non-revenue item"));
+      dish.isDish =
+          !AvailabilityParser.isYes(table.cell(row, ColumnRole.STRUCTURE, "non-revenue item"));
       // The till asks for a variable price, so the number beside it is only a suggestion.
       String type = table.cell(row, ColumnRole.STRUCTURE, "price type").toLowerCase(Locale.ROOT);
       dish.addSize(

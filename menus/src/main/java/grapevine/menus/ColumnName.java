@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A column name, normalised for case and punctuation: "ItemName", "item_name" and "ITEM-NAME (EN)" are the same name.
+ * A column name, normalised for case and punctuation: "ItemName", "item_name" and "ITEM-NAME (EN)"
+ * are the same name.
+ *
  * @param written the original name; null if the column has none
  * @param words in lower case, without the language
  * @param key the words, joined

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The role of a column in a menu file, such as name or price.
- */
+/** The role of a column in a menu file, such as name or price. */
 public enum ColumnRole {
   NAME,
   PRICE,

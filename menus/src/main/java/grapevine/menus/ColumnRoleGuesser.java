@@ -12,7 +12,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Guesses the roles of a menu table's columns from their contents, when the column names do not identify them.
+ * Guesses the roles of a menu table's columns from their contents, when the column names do not
+ * identify them.
  */
 final class ColumnRoleGuesser {
   /** Words above the columns of other lists that a restaurant keeps. */
@@ -65,7 +66,9 @@ final class ColumnRoleGuesser {
    */
   void takeAll(Columns columns) {
     if (rows.isEmpty()
-        || (isOtherList(rows.get(0)) && columns.lack(ColumnRole.NAME) && columns.lack(ColumnRole.PRICE))) {
+        || (isOtherList(rows.get(0))
+            && columns.lack(ColumnRole.NAME)
+            && columns.lack(ColumnRole.PRICE))) {
       return;
     }
     if (columns.lack(ColumnRole.PRICE)) {
@@ -76,13 +79,15 @@ final class ColumnRoleGuesser {
     }
     List<Integer> texts = new ArrayList<>();
     for (int column = 0; column < width(); column++) {
-      if (columns.isTaken(column) || 2 * count(column, ColumnRoleGuesser::hasLetter) <= rows.size() / 2) {
+      if (columns.isTaken(column)
+          || 2 * count(column, ColumnRoleGuesser::hasLetter) <= rows.size() / 2) {
         continue;
       }
       int filled = count(column, cell -> true);
       // A name that we do not know may turn a list round, as "Free from" does.
       boolean mayBeClaims =
-          (!texts.isEmpty() || !columns.lack(ColumnRole.NAME)) && columns.name(column).written() == null;
+          (!texts.isEmpty() || !columns.lack(ColumnRole.NAME))
+              && columns.name(column).written() == null;
       if (mayBeClaims
           && count(column, cell -> !Diets.read(cell, Diets.LETTERS).diets().isEmpty()) == filled) {
         columns.guess(column, ColumnRole.DIET);
@@ -92,7 +97,8 @@ final class ColumnRoleGuesser {
         texts.add(column);
       }
     }
-    if (columns.lack(ColumnRole.HEADING) && texts.size() > (columns.lack(ColumnRole.NAME) ? 1 : 0)) {
+    if (columns.lack(ColumnRole.HEADING)
+        && texts.size() > (columns.lack(ColumnRole.NAME) ? 1 : 0)) {
       columns.guess(section(texts), ColumnRole.HEADING);
     }
     // A name stands before its description, unless their lengths say otherwise.

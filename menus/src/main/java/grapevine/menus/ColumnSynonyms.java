@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Recognises the column names that people use in hand-made menu tables, such as "Dish" or "Category". The names are listed without spaces, as {@link ColumnName} normalises them.
+ * Recognises the column names that people use in hand-made menu tables, such as "Dish" or
+ * "Category". The names are listed without spaces, as {@link ColumnName} normalises them.
  */
 record ColumnSynonyms(Columns columns) {
   private static final List<String> DISH =
@@ -91,7 +92,8 @@ record ColumnSynonyms(Columns columns) {
   boolean isForDishes() {
     return Stream.of(DISH, SECTION, DESCRIPTION, MAYBE_SECTION, MAYBE_DESCRIPTION)
             .anyMatch(names -> first(names) >= 0)
-        || columns.names().stream().anyMatch(name -> DietAndAllergenReader.isNameOfList(name) || name.is("tags"));
+        || columns.names().stream()
+            .anyMatch(name -> DietAndAllergenReader.isNameOfList(name) || name.is("tags"));
   }
 
   private static boolean hasAmount(TableRow row, List<PriceColumn> prices) {

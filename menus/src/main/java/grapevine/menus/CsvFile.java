@@ -5,7 +5,8 @@ import java.util.List;
 import org.apache.commons.csv.CSVFormat;
 
 /**
- * Writes a CSV file that spreadsheet programs open correctly: a byte order mark identifies it as UTF-8, and text is escaped so that it cannot run as a formula.
+ * Writes a CSV file that spreadsheet programs open correctly: a byte order mark identifies it as
+ * UTF-8, and text is escaped so that it cannot run as a formula.
  */
 public final class CsvFile {
   private static final char BYTE_ORDER_MARK = '\uFEFF';

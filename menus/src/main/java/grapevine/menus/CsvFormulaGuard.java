@@ -1,7 +1,9 @@
 package grapevine.menus;
 
 /**
- * Prevents spreadsheet programs from running a CSV cell as a formula, by prefixing an apostrophe, as OWASP recommends and WooCommerce's export does. Text that already looks escaped gets a second apostrophe, so that {@link #undone} always returns the original text.
+ * Prevents spreadsheet programs from running a CSV cell as a formula, by prefixing an apostrophe,
+ * as OWASP recommends and WooCommerce's export does. Text that already looks escaped gets a second
+ * apostrophe, so that {@link #undone} always returns the original text.
  */
 final class CsvFormulaGuard {
   private static final String STARTS = "=+-@\t\r\n＝＋－＠";

@@ -11,9 +11,7 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/**
- * Parses delimited text, such as CSV, into a table, and detects the delimiter.
- */
+/** Parses delimited text, such as CSV, into a table, and detects the delimiter. */
 final class DelimitedTextReader {
   /** In the order of preference: commas also stand inside texts and prices. */
   private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');

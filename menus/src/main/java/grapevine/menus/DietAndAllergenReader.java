@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads diets and allergens from a menu table, either from lists in a cell or from one tick column for each. Customers may rely on the result, so a doubtful value counts as undeclared, and the import preview reports it.
+ * Reads diets and allergens from a menu table, either from lists in a cell or from one tick column
+ * for each. Customers may rely on the result, so a doubtful value counts as undeclared, and the
+ * import preview reports it.
  */
 final class DietAndAllergenReader {
   private static final Pattern DIET_LIST =
@@ -69,7 +71,8 @@ final class DietAndAllergenReader {
   /** Beside ticks under the allergens, an x may mean either. */
   private final boolean hasAllergenTicks;
 
-  DietAndAllergenReader(Columns columns, List<TableRow> above, List<TableRow> rows, ImportCollector findings) {
+  DietAndAllergenReader(
+      Columns columns, List<TableRow> above, List<TableRow> rows, ImportCollector findings) {
     this.columns = columns;
     this.findings = findings;
     above.forEach(row -> readKey(String.join(" ", row.cells())));
@@ -256,7 +259,9 @@ final class DietAndAllergenReader {
     String traces = row.text(mayContain);
     boolean isFree =
         saysNone
-            && (traces == null || AvailabilityParser.isNo(traces) || traces.equalsIgnoreCase("none"));
+            && (traces == null
+                || AvailabilityParser.isNo(traces)
+                || traces.equalsIgnoreCase("none"));
     return allergens.isEmpty() && !isFree ? null : List.copyOf(allergens);
   }
 

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Parses the diets that a menu file declares for a dish, such as vegan. No diet or allergen is inferred from them.
+ * Parses the diets that a menu file declares for a dish, such as vegan. No diet or allergen is
+ * inferred from them.
  */
 final class Diets {
   static final List<String> KNOWN = List.of("vegetarian", "vegan", "halal", "kosher");
@@ -39,9 +40,10 @@ final class Diets {
       Pattern.compile("\\(?((available )?(on|upon|by) request|if .*|without .*)\\)?");
 
   /**
- * The diets found in a text.
- * @param unread the entries that match no known diet
- */
+   * The diets found in a text.
+   *
+   * @param unread the entries that match no known diet
+   */
   record ParsedDiets(List<String> diets, List<String> unread) {}
 
   private Diets() {}
@@ -52,7 +54,11 @@ final class Diets {
   }
 
   static List<String> read(
-      String text, Map<String, String> letters, ImportCollector findings, String where, Integer row) {
+      String text,
+      Map<String, String> letters,
+      ImportCollector findings,
+      String where,
+      Integer row) {
     ParsedDiets stated = read(text, letters);
     if (!stated.unread().isEmpty() && !stated.unread().equals(List.of("none"))) {
       findings.unused(Kind.VALUE, where + ": " + String.join(", ", stated.unread()), row);
@@ -65,7 +71,8 @@ final class Diets {
     Set<String> diets = new LinkedHashSet<>();
     List<String> unread = new ArrayList<>();
     String lines = text == null ? "" : text.replace('\n', ',').replace('_', ' ');
-    String plain = Objects.requireNonNullElse(MenuTextCleaner.plain(lines), "").toLowerCase(Locale.ROOT);
+    String plain =
+        Objects.requireNonNullElse(MenuTextCleaner.plain(lines), "").toLowerCase(Locale.ROOT);
     for (String clause : plain.split("[;|•]", -1)) {
       List<String> groups =
           Arrays.stream(clause.split(",", -1))
@@ -82,7 +89,8 @@ final class Diets {
         if (isDenied || isConditional) {
           unread.add(group);
         } else {
-          CellListSplitter.entries(group, "/&+").forEach(entry -> entry(entry, letters, diets, unread));
+          CellListSplitter.entries(group, "/&+")
+              .forEach(entry -> entry(entry, letters, diets, unread));
         }
       }
     }

@@ -1,10 +1,10 @@
 package grapevine.menus;
 
-/**
- * The reason why a whole menu file was rejected.
- */
+/** The reason why a whole menu file was rejected. */
 public enum FileRejectionReason {
-  /** Whole numbers only, and nothing says pounds or pence. {@link PriceUnit} answers the question. */
+  /**
+   * Whole numbers only, and nothing says pounds or pence. {@link PriceUnit} answers the question.
+   */
   PRICES_AMBIGUOUS,
   /** Dishes, but no prices. */
   NO_PRICE_COLUMN,

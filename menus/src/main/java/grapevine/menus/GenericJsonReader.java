@@ -17,7 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads a menu from generic JSON with names and prices, either in one list or grouped under headings. The JSON is converted to a table with one column for each field, so that it is read, previewed and corrected like any other table.
+ * Reads a menu from generic JSON with names and prices, either in one list or grouped under
+ * headings. The JSON is converted to a table with one column for each field, so that it is read,
+ * previewed and corrected like any other table.
  */
 final class GenericJsonReader {
   /** Fields that hold dishes or headings, and are no heading themselves. */
@@ -63,8 +65,9 @@ final class GenericJsonReader {
   private boolean hasPrices = true;
 
   /**
- * The values that a dish inherits from the JSON objects that enclose it. The heading and currency are null if none of them sets one.
- */
+   * The values that a dish inherits from the JSON objects that enclose it. The heading and currency
+   * are null if none of them sets one.
+   */
   private record InheritedValues(String heading, String currency, boolean isOff) {}
 
   private GenericJsonReader(ImportCollector findings) {
@@ -76,7 +79,9 @@ final class GenericJsonReader {
     GenericJsonReader reader = new GenericJsonReader(findings);
     reader.hasPrices = reader.holdsDishes(tree);
     reader.search(
-        tree, new InheritedValues(null, reader.hasPrices ? null : Currencies.inFields(tree), false), false);
+        tree,
+        new InheritedValues(null, reader.hasPrices ? null : Currencies.inFields(tree), false),
+        false);
     if (!reader.rows.isEmpty()) {
       reader.rows.add(0, new TableRow(null, List.copyOf(reader.columns.values())));
     }
@@ -281,7 +286,9 @@ final class GenericJsonReader {
           .forEach(
               field ->
                   addCells(
-                      cells, MenuTextCleaner.shown(name + "." + field.getKey()), value.path(field.getKey())));
+                      cells,
+                      MenuTextCleaner.shown(name + "." + field.getKey()),
+                      value.path(field.getKey())));
     }
   }
 

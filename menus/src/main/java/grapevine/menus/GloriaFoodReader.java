@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads a menu from a GloriaFood JSON export. A size's price is added to the dish's price, and a category can define options for all its dishes.
+ * Reads a menu from a GloriaFood JSON export. A size's price is added to the dish's price, and a
+ * category can define options for all its dishes.
  */
 final class GloriaFoodReader {
   private final ImportCollector findings;
@@ -58,13 +59,18 @@ final class GloriaFoodReader {
     dish.onMenu = LenientJson.isOnMenu(category) && LenientJson.isOnMenu(item);
     dish.diet =
         Diets.read(
-            LenientJson.joined(item.path("tags")), Map.of(), findings, "Tags of " + dish.name, null);
+            LenientJson.joined(item.path("tags")),
+            Map.of(),
+            findings,
+            "Tags of " + dish.name,
+            null);
     dish.allergens =
         Allergens.read(item.path("extras").path("menu_item_allergens_values"), findings, dish.name);
     ParsedPrice price = LenientJson.amount(item.path("price"));
     List<JsonNode> sizes = LenientJson.list(item.path("sizes"));
     for (JsonNode size : sizes) {
-      dish.addSize(null, LenientJson.text(size, "name"), price.plus(LenientJson.amount(size.path("price"))));
+      dish.addSize(
+          null, LenientJson.text(size, "name"), price.plus(LenientJson.amount(size.path("price"))));
     }
     if (sizes.isEmpty()) {
       dish.addSize(null, null, price);

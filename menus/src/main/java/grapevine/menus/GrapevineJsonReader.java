@@ -1,13 +1,14 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.menus.SkippedRow.Reason;
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads Grapevine's own JSON format, as written by {@link MenuExport} or returned by an import. Texts are imported unchanged.
+ * Reads Grapevine's own JSON format, as written by {@link MenuExport} or returned by an import.
+ * Texts are imported unchanged.
  */
 final class GrapevineJsonReader {
   private GrapevineJsonReader() {}
@@ -31,7 +32,8 @@ final class GrapevineJsonReader {
     }
   }
 
-  private static ImportedDish dish(JsonNode dish, String name, int pence, ImportCollector findings) {
+  private static ImportedDish dish(
+      JsonNode dish, String name, int pence, ImportCollector findings) {
     List<String> diet = diet(dish, findings);
     List<ImportedOption> options = new ArrayList<>();
     for (JsonNode option : dish.path("options")) {
@@ -91,7 +93,10 @@ final class GrapevineJsonReader {
   private static List<String> diet(JsonNode owner, ImportCollector findings) {
     return owner.hasNonNull("diet")
         ? Diets.read(
-            LenientJson.joined(owner.path("diet")), findings, "Diet of " + text(owner, "name"), null)
+            LenientJson.joined(owner.path("diet")),
+            findings,
+            "Diet of " + text(owner, "name"),
+            null)
         : null;
   }
 

@@ -1,14 +1,15 @@
 package grapevine.menus;
 
-import grapevine.menus.SkippedRow.Reason;
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.SkippedRow.Reason;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * The table format that {@link MenuExport} writes, which owners edit and import again. A dish has one row for each choice; after the dish's first row, only the option columns are filled.
+ * The table format that {@link MenuExport} writes, which owners edit and import again. A dish has
+ * one row for each choice; after the dish's first row, only the option columns are filled.
  */
 final class GrapevineTableFormat {
   static final List<String> COLUMNS =

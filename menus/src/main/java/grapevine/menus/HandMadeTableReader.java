@@ -1,8 +1,8 @@
 package grapevine.menus;
 
-import grapevine.menus.SkippedRow.Reason;
-import grapevine.menus.PriceColumnName.PriceColumn;
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.PriceColumnName.PriceColumn;
+import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads a menu from a table that someone typed into a spreadsheet. Menu headings may be in a column or in separate rows. A row with a single text is a heading if dishes follow it, and a closing note otherwise.
+ * Reads a menu from a table that someone typed into a spreadsheet. Menu headings may be in a column
+ * or in separate rows. A row with a single text is a heading if dishes follow it, and a closing
+ * note otherwise.
  */
 final class HandMadeTableReader {
   private final MenuTable table;
@@ -64,7 +66,9 @@ final class HandMadeTableReader {
       }
     }
     if (columns.lack(ColumnRole.PRICE) || columns.lack(ColumnRole.NAME)) {
-      return isForDishes && columns.lack(ColumnRole.PRICE) ? FileRejectionReason.NO_PRICE_COLUMN : FileRejectionReason.NOT_A_MENU;
+      return isForDishes && columns.lack(ColumnRole.PRICE)
+          ? FileRejectionReason.NO_PRICE_COLUMN
+          : FileRejectionReason.NOT_A_MENU;
     }
     HandMadeTableReader reader = new HandMadeTableReader(table, names, answer);
     if (reader.unit == PriceUnit.UNKNOWN) {
@@ -80,10 +84,14 @@ final class HandMadeTableReader {
     ColumnName name = columns.name(column);
     PriceColumn known = PriceColumnName.read(column, name);
     PriceUnit unit =
-        known != null ? known.unit() : name.words().contains("£") ? PriceUnit.POUNDS : PriceUnit.UNKNOWN;
+        known != null
+            ? known.unit()
+            : name.words().contains("£") ? PriceUnit.POUNDS : PriceUnit.UNKNOWN;
     String size = known == null ? null : known.size();
     boolean isSize =
-        size == null && columns.isChosen(ColumnRole.PRICE) && columns.all(ColumnRole.PRICE).size() > 1;
+        size == null
+            && columns.isChosen(ColumnRole.PRICE)
+            && columns.all(ColumnRole.PRICE).size() > 1;
     return new PriceColumn(column, isSize ? columns.label(column) : size, unit, true);
   }
 
@@ -144,7 +152,8 @@ final class HandMadeTableReader {
     for (TableRow row : alone) {
       String name = row.text(columns.of(ColumnRole.NAME));
       boolean isSizeNext =
-          next.text(columns.of(ColumnRole.NAME)) == null && next.text(columns.of(ColumnRole.SIZE)) != null;
+          next.text(columns.of(ColumnRole.NAME)) == null
+              && next.text(columns.of(ColumnRole.SIZE)) != null;
       if (name != null && isSizeNext && row.equals(alone.get(alone.size() - 1))) {
         startDish(row);
       } else if (name != null && own != null) {
@@ -230,7 +239,8 @@ final class HandMadeTableReader {
     }
     table.otherDescription(dish, row.text(columns.of(ColumnRole.DESCRIPTION)), row);
     if (table.isOff(row) == dish.onMenu
-        && columns.all(ColumnRole.AVAILABLE).stream().anyMatch(column -> row.text(column) != null)) {
+        && columns.all(ColumnRole.AVAILABLE).stream()
+            .anyMatch(column -> row.text(column) != null)) {
       findings.unused(Kind.VALUE, dish.name + ": whether one size is available", row.number());
     }
   }

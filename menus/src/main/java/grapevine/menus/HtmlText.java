@@ -5,7 +5,9 @@ import org.jsoup.parser.Parser;
 import org.jsoup.parser.Tag;
 
 /**
- * Strips HTML from a text. Only real tags and entities are recognised, so "Fish&chips" and "under <5 minutes" are unchanged. Jsoup supplies the names but does not build a tree, which would take seconds for maliciously nested tags.
+ * Strips HTML from a text. Only real tags and entities are recognised, so "Fish&chips" and "under
+ * <5 minutes" are unchanged. Jsoup supplies the names but does not build a tree, which would take
+ * seconds for maliciously nested tags.
  */
 final class HtmlText {
   private static final int LONGEST_TAG = 12;

@@ -1,8 +1,8 @@
 package grapevine.menus;
 
-import grapevine.menus.SkippedRow.Reason;
 import grapevine.menus.ImportReport.Kind;
 import grapevine.menus.ImportReport.UnusedContent;
+import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Collects the dishes that a reader finds in a menu file and the parts that it skips. It enforces the size limits and sorts the results into file order.
+ * Collects the dishes that a reader finds in a menu file and the parts that it skips. It enforces
+ * the size limits and sorts the results into file order.
  */
 final class ImportCollector {
   private record DishAtRow(int row, ImportedDish dish) {}
@@ -68,7 +69,8 @@ final class ImportCollector {
 
   void unused(Kind kind, String name, Integer row) {
     ImportLimits.atMost(ImportLimits.CELLS, unused.size());
-    unused.add(new UnusedContent(kind, name == null ? "no name" : MenuTextCleaner.shown(name), row));
+    unused.add(
+        new UnusedContent(kind, name == null ? "no name" : MenuTextCleaner.shown(name), row));
   }
 
   /** Only the file's own words are cut short, so that the reason and the advice stay whole. */

@@ -1,7 +1,9 @@
 package grapevine.menus;
 
 /**
- * The size limits for an imported menu file. Anyone can upload a file, so reading must take little time and memory whatever the file contains. The stricter limits of a stored menu are checked when it is saved.
+ * The size limits for an imported menu file. Anyone can upload a file, so reading must take little
+ * time and memory whatever the file contains. The stricter limits of a stored menu are checked when
+ * it is saved.
  */
 final class ImportLimits {
   static final int FILE_BYTES = 2 << 20;

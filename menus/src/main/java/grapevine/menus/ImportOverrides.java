@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The sheet and columns that the owner has chosen for a menu import, which override automatic detection.
+ * The sheet and columns that the owner has chosen for a menu import, which override automatic
+ * detection.
+ *
  * @param sheet the sheet's name or number; null for the first sheet with a menu
- * @param columns the columns for each role, by number, name or letter; an empty list means that no column has the role
+ * @param columns the columns for each role, by number, name or letter; an empty list means that no
+ *     column has the role
  */
 public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> columns) {
   public static final ImportOverrides NONE = new ImportOverrides(null, Map.of());
@@ -40,7 +43,8 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
         throw new IllegalArgumentException("A menu needs a column for the " + use.word() + ".");
       }
       if (ofUse.size() > 1
-          && List.of(ColumnRole.NAME, ColumnRole.HEADING, ColumnRole.DESCRIPTION, ColumnRole.SIZE).contains(use)) {
+          && List.of(ColumnRole.NAME, ColumnRole.HEADING, ColumnRole.DESCRIPTION, ColumnRole.SIZE)
+              .contains(use)) {
         throw new IllegalArgumentException("Choose one column for the " + use.word() + ".");
       }
     }

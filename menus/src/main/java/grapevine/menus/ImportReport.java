@@ -3,7 +3,9 @@ package grapevine.menus;
 import java.util.List;
 
 /**
- * Reports how a menu file was read, and which of its content was not imported. Skipped dish rows are reported separately, as {@link SkippedRow}.
+ * Reports how a menu file was read, and which of its content was not imported. Skipped dish rows
+ * are reported separately, as {@link SkippedRow}.
+ *
  * @param form the program that exported the file; null for a hand-made list
  * @param sheet the one of {@code sheets} that was read; null unless the file is a spreadsheet
  * @param moreUnused the number of entries that did not fit into {@code unused}
@@ -27,14 +29,13 @@ public record ImportReport(
       int number, String letter, String name, String example, ColumnRole use, boolean guessed) {}
 
   /**
- * A part of a menu file that the import ignored.
- * @param row the spreadsheet row number, or null
- */
+   * A part of a menu file that the import ignored.
+   *
+   * @param row the spreadsheet row number, or null
+   */
   public record UnusedContent(Kind kind, String name, Integer row) {}
 
-  /**
- * The kinds of content that a menu import can ignore.
- */
+  /** The kinds of content that a menu import can ignore. */
   public enum Kind {
     SHEET,
     COLUMN,

@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * One dish, as read from a menu file.
+ *
  * @param id null unless the file is a Grapevine export
  * @param section the menu heading above the dish, or null
  * @param pricePence the price of the cheapest size; an option has the surcharges of the other sizes

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A dish that is being assembled from the rows of a menu file. Most formats have one row for each size, so the price is known only after the dish's last row.
+ * A dish that is being assembled from the rows of a menu file. Most formats have one row for each
+ * size, so the price is known only after the dish's last row.
  */
 final class ImportedDishBuilder {
   private record Size(Integer row, String name, ParsedPrice price) {}

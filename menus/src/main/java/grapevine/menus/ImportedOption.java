@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * A group of choices for an imported dish, such as its sizes.
+ *
  * @param id null unless the file is a Grapevine export
  * @param min how many choices a customer must select
  * @param max how many choices a customer may select

@@ -3,7 +3,8 @@ package grapevine.menus;
 import java.util.List;
 
 /**
- * Creates imported dish options, adjusting the file's minimum and maximum number of choices so that a customer can always make a valid selection.
+ * Creates imported dish options, adjusting the file's minimum and maximum number of choices so that
+ * a customer can always make a valid selection.
  */
 final class ImportedOptionFactory {
   private ImportedOptionFactory() {}

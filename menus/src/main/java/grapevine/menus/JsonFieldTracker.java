@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks which fields of a JSON menu a reader has accessed, so that the import preview can list the unused ones. The JSON nodes record each access themselves, so readers need no bookkeeping.
+ * Tracks which fields of a JSON menu a reader has accessed, so that the import preview can list the
+ * unused ones. The JSON nodes record each access themselves, so readers need no bookkeeping.
  */
 final class JsonFieldTracker {
   private final IdentityHashMap<JsonNode, Set<String>> asked = new IdentityHashMap<>();
@@ -83,7 +84,8 @@ final class JsonFieldTracker {
     return isAnyRead;
   }
 
-  private static void nameUnread(JsonNode node, String path, Set<String> read, ImportCollector findings) {
+  private static void nameUnread(
+      JsonNode node, String path, Set<String> read, ImportCollector findings) {
     for (JsonNode member : node.isArray() ? node : List.<JsonNode>of()) {
       nameUnread(member, path, read, findings);
     }

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Reads fields leniently from third-party JSON. A field that is missing or has the wrong type counts as empty.
+ * Reads fields leniently from third-party JSON. A field that is missing or has the wrong type
+ * counts as empty.
  */
 final class LenientJson {
   /** Web pages have JSON that browsers accept, with raw line ends, comments and commas too many. */

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Reads a menu from a Loyverse item export. Rows with the same handle are sizes of one dish, and only the first has a name. A set has one row for each item in it.
+ * Reads a menu from a Loyverse item export. Rows with the same handle are sizes of one dish, and
+ * only the first has a name. A set has one row for each item in it.
  */
 final class LoyverseReader {
   private LoyverseReader() {}
@@ -27,7 +28,8 @@ final class LoyverseReader {
       String key =
           handle == null ? "row " + row.number() : "handle " + handle.toLowerCase(Locale.ROOT);
       ImportedDishBuilder dish = dishes.get(key);
-      VariantProperties properties = VariantProperties.of(table, row, "option # name", "option # value");
+      VariantProperties properties =
+          VariantProperties.of(table, row, "option # name", "option # value");
       String cell = table.cell(row, ColumnRole.PRICE, price);
       if (dish == null) {
         dish = dish(table, row, properties);
@@ -46,7 +48,8 @@ final class LoyverseReader {
     dishes.values().forEach(dish -> dish.addTo(table.findings, PriceUnit.POUNDS));
   }
 
-  private static ImportedDishBuilder dish(MenuTable table, TableRow row, VariantProperties properties) {
+  private static ImportedDishBuilder dish(
+      MenuTable table, TableRow row, VariantProperties properties) {
     ImportedDishBuilder dish = table.dish(row);
     dish.name = table.text(row, ColumnRole.NAME, "name");
     dish.section = table.text(row, ColumnRole.HEADING, "category");

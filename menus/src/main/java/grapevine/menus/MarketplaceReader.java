@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads the JSON menus of Uber Eats and Deliveroo, which differ only in field names. Both are flat lists linked by ids, with prices in pence. Choices are also items, so an item counts as a dish only if a category lists it.
+ * Reads the JSON menus of Uber Eats and Deliveroo, which differ only in field names. Both are flat
+ * lists linked by ids, with prices in pence. Choices are also items, so an item counts as a dish
+ * only if a category lists it.
  */
 final class MarketplaceReader {
 
@@ -83,7 +85,8 @@ final class MarketplaceReader {
     items.forEach(
         (id, item) -> {
           if (!placed.contains(id)) {
-            findings.unused(Kind.PART, name(item) + ", which is not listed under any heading", null);
+            findings.unused(
+                Kind.PART, name(item) + ", which is not listed under any heading", null);
           }
         });
   }

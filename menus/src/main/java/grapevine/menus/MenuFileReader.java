@@ -7,7 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a menu from a file in any supported format: exports from tills, online shops and marketplaces, web pages, spreadsheets and hand-made lists. The format is detected from the content, not from a file name.
+ * Reads a menu from a file in any supported format: exports from tills, online shops and
+ * marketplaces, web pages, spreadsheets and hand-made lists. The format is detected from the
+ * content, not from a file name.
  */
 public final class MenuFileReader {
   /** Longer files are refused. */
@@ -20,8 +22,8 @@ public final class MenuFileReader {
   /**
    * Never throws for a bad file.
    *
-   * @param prices the restaurant's answer to {@link FileRejectionReason#PRICES_AMBIGUOUS}; other files ignore
-   *     it
+   * @param prices the restaurant's answer to {@link FileRejectionReason#PRICES_AMBIGUOUS}; other
+   *     files ignore it
    */
   public static MenuImport read(byte[] file, PriceUnit prices) {
     return read(file, prices, ImportOverrides.NONE);
@@ -66,7 +68,8 @@ public final class MenuFileReader {
       // The lines of broken JSON would pass for rows with commas.
       return JSON_START.matcher(text).lookingAt()
           ? MenuImport.refused(FileRejectionReason.NOT_A_MENU)
-          : new TableFormatDetector(DelimitedTextReader.rows(table), prices, corrections, findings).read();
+          : new TableFormatDetector(DelimitedTextReader.rows(table), prices, corrections, findings)
+              .read();
     }
     if (readKnownJson(tree, parts, findings)) {
       return finished(findings, parts, corrections);
@@ -81,7 +84,8 @@ public final class MenuFileReader {
   }
 
   /** False if no form that we know finds anything in it. */
-  private static boolean readKnownJson(JsonNode tree, JsonFieldTracker parts, ImportCollector findings) {
+  private static boolean readKnownJson(
+      JsonNode tree, JsonFieldTracker parts, ImportCollector findings) {
     boolean isOurs = GrapevineJsonReader.wrote(tree);
     if (isOurs) {
       findings.form("Grapevine");
@@ -106,7 +110,8 @@ public final class MenuFileReader {
   }
 
   /** These forms have no columns to choose from. */
-  private static MenuImport finished(ImportCollector findings, JsonFieldTracker parts, ImportOverrides corrections) {
+  private static MenuImport finished(
+      ImportCollector findings, JsonFieldTracker parts, ImportOverrides corrections) {
     parts.account(findings);
     return corrections.columns().isEmpty()
         ? findings.inOrder()

@@ -5,13 +5,18 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 
 /**
- * The result of reading a menu file: the dishes and the skipped rows, both in file order, or the reason why the whole file was rejected.
+ * The result of reading a menu file: the dishes and the skipped rows, both in file order, or the
+ * reason why the whole file was rejected.
+ *
  * @param refused null unless the file was rejected, in which case the lists are null
  * @param reading null if the file was rejected and has no columns or sheets to choose from
  */
 @JsonInclude(Include.NON_NULL)
 public record MenuImport(
-    List<ImportedDish> dishes, List<SkippedRow> left, FileRejectionReason refused, ImportReport reading) {
+    List<ImportedDish> dishes,
+    List<SkippedRow> left,
+    FileRejectionReason refused,
+    ImportReport reading) {
   public MenuImport(List<ImportedDish> dishes, List<SkippedRow> left) {
     this(dishes, left, null, null);
   }

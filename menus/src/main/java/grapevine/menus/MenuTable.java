@@ -9,7 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The data rows of a menu table. Readers access all cells through this class, so that it can record which columns were used and apply the owner's column choices.
+ * The data rows of a menu table. Readers access all cells through this class, so that it can record
+ * which columns were used and apply the owner's column choices.
  */
 final class MenuTable {
   private static final Pattern MODIFIER_SET =
@@ -21,7 +22,12 @@ final class MenuTable {
   final DietAndAllergenReader claims;
   private final TablePrices prices;
 
-  MenuTable(Columns columns, List<TableRow> above, List<TableRow> rows, PriceUnit answer, ImportCollector findings) {
+  MenuTable(
+      Columns columns,
+      List<TableRow> above,
+      List<TableRow> rows,
+      PriceUnit answer,
+      ImportCollector findings) {
     this.columns = columns;
     this.rows = rows;
     this.findings = findings;

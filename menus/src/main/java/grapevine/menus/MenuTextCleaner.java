@@ -2,9 +2,7 @@ package grapevine.menus;
 
 import java.text.Normalizer;
 
-/**
- * Cleans up text from an imported file for display on a menu.
- */
+/** Cleans up text from an imported file for display on a menu. */
 final class MenuTextCleaner {
   private MenuTextCleaner() {}
 

@@ -7,7 +7,9 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /**
- * A price as written in a menu file. A bare number has no unit yet: the file's other prices, or the restaurant's owner, determine whether it is pounds or pence.
+ * A price as written in a menu file. A bare number has no unit yet: the file's other prices, or the
+ * restaurant's owner, determine whether it is pounds or pence.
+ *
  * @param value null if the price is unclear
  * @param saysPounds whether this price implies that the bare numbers next to it are also pounds
  * @param currency null unless the price is in a currency other than pounds, which makes it unclear
@@ -66,7 +68,8 @@ record ParsedPrice(Kind kind, BigDecimal value, boolean saysPounds, String curre
     boolean hasPence = number != null && number.scale() > 0;
     if (number == null || (hasPenceSign && hasPence != hasPoundSign)) {
       // "4.20p" may be pounds or pence; "£4.20p" is a common slip for £4.20.
-      return new ParsedPrice(Kind.UNCLEAR, null, hasPoundSign || PriceNumberParser.hasPence(inPence));
+      return new ParsedPrice(
+          Kind.UNCLEAR, null, hasPoundSign || PriceNumberParser.hasPence(inPence));
     }
     if (hasPoundSign) {
       return new ParsedPrice(Kind.POUNDS, number, true);
@@ -101,7 +104,8 @@ record ParsedPrice(Kind kind, BigDecimal value, boolean saysPounds, String curre
       return null;
     }
     BigDecimal pence = isPence ? value : value.multiply(HUNDRED);
-    boolean isPrice = pence.signum() >= 0 && pence.compareTo(new BigDecimal(ImportLimits.PENCE)) <= 0;
+    boolean isPrice =
+        pence.signum() >= 0 && pence.compareTo(new BigDecimal(ImportLimits.PENCE)) <= 0;
     return isPrice ? pence.setScale(0, RoundingMode.HALF_UP).intValueExact() : null;
   }
 

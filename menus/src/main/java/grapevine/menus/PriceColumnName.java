@@ -7,9 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Parses the name of a price column, such as "Price (£)", "Large price" or "12oz".
- */
+/** Parses the name of a price column, such as "Price (£)", "Large price" or "12oz". */
 final class PriceColumnName {
   private static final Set<String> PRICE =
       Set.of("price", "prices", "preis", "prix", "precio", "prezzo", "prijs", "cena");
@@ -93,11 +91,12 @@ final class PriceColumnName {
           "pieces");
 
   /**
- * A column of prices in a menu table.
- * @param size the size in the column's name, such as "Large", or null
- * @param unit the unit that the column's name gives to bare numbers
- * @param saysPrice false if the column's name is only a size
- */
+   * A column of prices in a menu table.
+   *
+   * @param size the size in the column's name, such as "Large", or null
+   * @param unit the unit that the column's name gives to bare numbers
+   * @param saysPrice false if the column's name is only a size
+   */
   record PriceColumn(int column, String size, PriceUnit unit, boolean saysPrice) {}
 
   private PriceColumnName() {}

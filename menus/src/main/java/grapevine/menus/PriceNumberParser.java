@@ -3,7 +3,8 @@ package grapevine.menus;
 import java.math.BigDecimal;
 
 /**
- * Parses the number in a price, with a decimal point or comma and any common thousands separator. An ambiguous number is rejected.
+ * Parses the number in a price, with a decimal point or comma and any common thousands separator.
+ * An ambiguous number is rejected.
  */
 final class PriceNumberParser {
   private static final int MOST_DIGITS = 12;

@@ -1,14 +1,15 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.menus.SkippedRow.Reason;
 import grapevine.menus.ImportReport.Kind;
+import grapevine.menus.SkippedRow.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads the schema.org menu embedded in a Grapevine shop page. That menu adds allergens and options, for which schema.org has no properties. Texts are imported unchanged.
+ * Reads the schema.org menu embedded in a Grapevine shop page. That menu adds allergens and
+ * options, for which schema.org has no properties. Texts are imported unchanged.
  */
 public final class ShopPageReader {
   /** The {@code additionalType} of such a menu. */
@@ -33,13 +34,15 @@ public final class ShopPageReader {
         } else if (price.pence(PriceUnit.POUNDS) == null) {
           findings.left(null, name, price);
         } else {
-          findings.dish(null, dish(GrapevineJsonReader.text(section, "name"), name, item, findings));
+          findings.dish(
+              null, dish(GrapevineJsonReader.text(section, "name"), name, item, findings));
         }
       }
     }
   }
 
-  private static ImportedDish dish(String section, String name, JsonNode item, ImportCollector findings) {
+  private static ImportedDish dish(
+      String section, String name, JsonNode item, ImportCollector findings) {
     List<ImportedOption> options = new ArrayList<>();
     for (JsonNode option : item.path("menuAddOn")) {
       options.add(option(option, findings));

@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads a menu from a Shopify product export. Rows with the same handle are sizes or extra images of one dish, and only the first has the title. Shopify changed the column names in 2024; both versions are supported.
+ * Reads a menu from a Shopify product export. Rows with the same handle are sizes or extra images
+ * of one dish, and only the first has the title. Shopify changed the column names in 2024; both
+ * versions are supported.
  */
 final class ShopifyReader {
   private static final String[] HANDLE = {"handle", "url handle"};
@@ -26,9 +28,11 @@ final class ShopifyReader {
       String key =
           handle == null ? "row " + row.number() : "handle " + handle.toLowerCase(Locale.ROOT);
       ImportedDishBuilder dish = dishes.get(key);
-      VariantProperties properties = VariantProperties.of(table, row, "option# name", "option# value");
+      VariantProperties properties =
+          VariantProperties.of(table, row, "option# name", "option# value");
       if ("Default Title".equals(properties.values())) {
-        properties = new VariantProperties(null, null); // Shopify's name for a product without sizes
+        properties =
+            new VariantProperties(null, null); // Shopify's name for a product without sizes
       }
       String price = table.cell(row, ColumnRole.PRICE, PRICE);
       if (dish == null) {
@@ -45,7 +49,8 @@ final class ShopifyReader {
     dishes.values().forEach(dish -> dish.addTo(table.findings, PriceUnit.POUNDS));
   }
 
-  private static ImportedDishBuilder dish(MenuTable table, TableRow row, VariantProperties properties) {
+  private static ImportedDishBuilder dish(
+      MenuTable table, TableRow row, VariantProperties properties) {
     ImportedDishBuilder dish = table.dish(row);
     dish.name = table.text(row, ColumnRole.NAME, "title");
     dish.section = table.text(row, ColumnRole.HEADING, "type", "custom product type");

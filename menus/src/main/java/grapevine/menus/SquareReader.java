@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Reads a menu from a Square item library export, which has one row for each size. Adjacent rows with the same name belong to one dish, until a size repeats.
+ * Reads a menu from a Square item library export, which has one row for each size. Adjacent rows
+ * with the same name belong to one dish, until a size repeats.
  */
 final class SquareReader {
   private static final int TOKEN_CHARS = 24;
@@ -42,7 +43,8 @@ final class SquareReader {
         table.otherDescription(dish, table.text(row, ColumnRole.DESCRIPTION, "description"), row);
       }
       sizes.add(size);
-      VariantProperties properties = VariantProperties.of(table, row, "option name #", "option value #");
+      VariantProperties properties =
+          VariantProperties.of(table, row, "option name #", "option value #");
       if (dish.sizesName == null) {
         dish.sizesName = properties.names();
       }
@@ -72,10 +74,12 @@ final class SquareReader {
   private static boolean isOnMenu(MenuTable table, TableRow row, List<Integer> shops) {
     boolean isSoldNowhere = !shops.isEmpty();
     for (int shop : shops) {
-      isSoldNowhere &= AvailabilityParser.isNo(table.cell(row, ColumnRole.AVAILABLE, List.of(shop)));
+      isSoldNowhere &=
+          AvailabilityParser.isNo(table.cell(row, ColumnRole.AVAILABLE, List.of(shop)));
     }
     return !isSoldNowhere
-        && !AvailabilityParser.isOff(table.cell(row, ColumnRole.AVAILABLE, "square online item visibility"))
+        && !AvailabilityParser.isOff(
+            table.cell(row, ColumnRole.AVAILABLE, "square online item visibility"))
         && !AvailabilityParser.isYes(table.cell(row, ColumnRole.AVAILABLE, "archived"))
         && !AvailabilityParser.isNo(table.cell(row, ColumnRole.AVAILABLE, "sellable"));
   }
@@ -84,7 +88,8 @@ final class SquareReader {
   private static String section(MenuTable table, TableRow row) {
     String one = table.text(row, ColumnRole.HEADING, "reporting category");
     if (one == null) {
-      String all = table.text(row, ColumnRole.HEADING, "categories", "category", "additional categories");
+      String all =
+          table.text(row, ColumnRole.HEADING, "categories", "category", "additional categories");
       one = all == null ? null : all.substring(0, endOfFirst(all));
     }
     if (one == null) {
@@ -92,7 +97,8 @@ final class SquareReader {
     }
     String last = one.substring(one.lastIndexOf(" > ") < 0 ? 0 : one.lastIndexOf(" > ") + 3);
     int token = last.length() - TOKEN_CHARS - 2;
-    return MenuTextCleaner.plain(token > 0 && isToken(last, token) ? last.substring(0, token) : last);
+    return MenuTextCleaner.plain(
+        token > 0 && isToken(last, token) ? last.substring(0, token) : last);
   }
 
   private static int endOfFirst(String categories) {

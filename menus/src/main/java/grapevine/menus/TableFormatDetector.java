@@ -6,21 +6,29 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Finds a menu table's header row, and uses the column names to detect which program exported the table. An unrecognised table is treated as hand-made.
+ * Finds a menu table's header row, and uses the column names to detect which program exported the
+ * table. An unrecognised table is treated as hand-made.
  */
-record TableFormatDetector(List<TableRow> rows, PriceUnit prices, ImportOverrides corrections, ImportCollector findings) {
+record TableFormatDetector(
+    List<TableRow> rows, PriceUnit prices, ImportOverrides corrections, ImportCollector findings) {
   /** Some put a title, a date or instructions above the column names. */
   private static final int ROWS_ABOVE = 30;
 
   /**
- * The table format that one program exports.
- * @param lacks the column roles that this format does not support. If the owner chooses a column for one, the table is read as hand-made.
- */
+   * The table format that one program exports.
+   *
+   * @param lacks the column roles that this format does not support. If the owner chooses a column
+   *     for one, the table is read as hand-made.
+   */
   private record Format(
       String name, Predicate<Columns> wrote, Consumer<MenuTable> reader, Set<ColumnRole> lacks) {}
 
   private static final Format OWN =
-      new Format("Grapevine", GrapevineTableFormat::wrote, GrapevineTableFormat::read, Set.of(ColumnRole.SIZE));
+      new Format(
+          "Grapevine",
+          GrapevineTableFormat::wrote,
+          GrapevineTableFormat::read,
+          Set.of(ColumnRole.SIZE));
   private static final List<Format> FORMS =
       List.of(
           OWN,
@@ -29,7 +37,8 @@ record TableFormatDetector(List<TableRow> rows, PriceUnit prices, ImportOverride
           new Format("Shopify", ShopifyReader::wrote, ShopifyReader::read, Set.of()),
           new Format("WooCommerce", WooCommerceReader::wrote, WooCommerceReader::read, Set.of()),
           new Format("Clover", CloverReader::wrote, CloverReader::read, Set.of(ColumnRole.SIZE)),
-          new Format("CoopCycle", CoopCycleReader::wrote, CoopCycleReader::read, Set.of(ColumnRole.SIZE)));
+          new Format(
+              "CoopCycle", CoopCycleReader::wrote, CoopCycleReader::read, Set.of(ColumnRole.SIZE)));
 
   MenuImport read() {
     List<Columns> candidates = rows.stream().limit(ROWS_ABOVE).map(Columns::new).toList();

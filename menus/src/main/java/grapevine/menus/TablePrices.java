@@ -6,12 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads the prices of a menu table and determines their currency: from the cell, a currency column, the column's name, a note, or the other prices.
+ * Reads the prices of a menu table and determines their currency: from the cell, a currency column,
+ * the column's name, a note, or the other prices.
  */
 final class TablePrices {
-  /**
- * The currency of all bare numbers in a price column; null unless it is a foreign currency.
- */
+  /** The currency of all bare numbers in a price column; null unless it is a foreign currency. */
   private record ColumnCurrency(String currency) {}
 
   private final Columns columns;
@@ -84,7 +83,8 @@ final class TablePrices {
       return new ColumnCurrency(name.currency());
     }
     // The prices beside a bare number are only a hint, so the owner's answer outweighs them.
-    return new ColumnCurrency(noted != null || answer != PriceUnit.UNKNOWN ? noted : beside(column));
+    return new ColumnCurrency(
+        noted != null || answer != PriceUnit.UNKNOWN ? noted : beside(column));
   }
 
   private String beside(int column) {

@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 
 /**
  * A non-empty row of a menu table.
+ *
  * @param number the spreadsheet row number, counting empty rows; null for an element of a JSON list
  * @param cells the original texts; trailing cells may be missing
  */

@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The properties that distinguish the variants of a dish. Two properties are merged into one option: "Size / Milk" with the choice "Small / Oat". Both texts are null if the dish has no variant properties.
+ * The properties that distinguish the variants of a dish. Two properties are merged into one
+ * option: "Size / Milk" with the choice "Small / Oat". Both texts are null if the dish has no
+ * variant properties.
  */
 record VariantProperties(String names, String values) {
   private static final String BETWEEN = " / ";
 
   /** Reads up to three pairs of columns, in whose names # stands for the pair's number. */
-  static VariantProperties of(MenuTable table, TableRow row, String nameColumn, String valueColumn) {
+  static VariantProperties of(
+      MenuTable table, TableRow row, String nameColumn, String valueColumn) {
     if (table.columns.isChosen(ColumnRole.SIZE)) {
       return new VariantProperties(null, table.text(row, ColumnRole.SIZE));
     }

@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads a menu from a WooCommerce product export. A size refers to its dish by SKU or as "id:44", and may come before the dish. A backslash escapes a comma in a category name, or a line break.
+ * Reads a menu from a WooCommerce product export. A size refers to its dish by SKU or as "id:44",
+ * and may come before the dish. A backslash escapes a comma in a category name, or a line break.
  */
 final class WooCommerceReader {
   private record Product(TableRow row, ImportedDishBuilder dish) {}
@@ -83,7 +84,9 @@ final class WooCommerceReader {
       dish.sizesName = properties.names();
     }
     String name =
-        properties.values() == null ? table.text(row, ColumnRole.NAME, "name") : properties.values();
+        properties.values() == null
+            ? table.text(row, ColumnRole.NAME, "name")
+            : properties.values();
     dish.addSize(row.number(), name, price(row));
   }
 
@@ -116,11 +119,14 @@ final class WooCommerceReader {
     dish.section = section(table.cell(row, ColumnRole.HEADING, "categories"));
     String description = line(table.cell(row, ColumnRole.DESCRIPTION, "short description"));
     dish.description =
-        description == null ? line(table.cell(row, ColumnRole.DESCRIPTION, "description")) : description;
+        description == null
+            ? line(table.cell(row, ColumnRole.DESCRIPTION, "description"))
+            : description;
     String published = table.cell(row, ColumnRole.AVAILABLE, "published");
     dish.onMenu =
         (published.isBlank() || AvailabilityParser.isYes(published)) // 0 is private, -1 a draft
-            && !AvailabilityParser.isOff(table.cell(row, ColumnRole.AVAILABLE, "visibility in catalog"))
+            && !AvailabilityParser.isOff(
+                table.cell(row, ColumnRole.AVAILABLE, "visibility in catalog"))
             && !AvailabilityParser.isOff(table.cell(row, ColumnRole.AVAILABLE, "in stock?"));
     dish.isDish = !type(row).contains("gift") && !type(row).contains("donation");
     return dish;

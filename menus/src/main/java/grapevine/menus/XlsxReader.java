@@ -20,7 +20,8 @@ import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 
 /**
- * Reads the sheet of an xlsx file that contains the menu. Each cell is converted to the text that it displays.
+ * Reads the sheet of an xlsx file that contains the menu. Each cell is converted to the text that
+ * it displays.
  */
 final class XlsxReader {
   private static final ReadingOptions WITH_FORMATS = new ReadingOptions(true, true);
@@ -52,7 +53,8 @@ final class XlsxReader {
             new ByteArrayInputStream(XlsxSafetyCheck.passed(file)), WITH_FORMATS)) {
       List<Sheet> sheets = workbook.getSheets().toList();
       ImportLimits.atMost(ImportLimits.SHEETS, sheets.size());
-      List<String> names = sheets.stream().map(sheet -> MenuTextCleaner.shown(sheet.getName())).toList();
+      List<String> names =
+          sheets.stream().map(sheet -> MenuTextCleaner.shown(sheet.getName())).toList();
       MenuImport best = null;
       for (int sheet : candidates(sheets, names, corrections.sheet())) {
         if (best != null && best.refused() == null && isHidden(sheets.get(sheet))) {
@@ -60,7 +62,8 @@ final class XlsxReader {
         }
         ImportCollector findings = new ImportCollector();
         findings.sheet(sheet, names);
-        MenuImport read = new TableFormatDetector(rows(sheets.get(sheet)), prices, corrections, findings).read();
+        MenuImport read =
+            new TableFormatDetector(rows(sheets.get(sheet)), prices, corrections, findings).read();
         best = best == null || likeness(read) > likeness(best) ? read : best;
         if (likeness(best) == SURELY_A_MENU) {
           break;
@@ -69,7 +72,9 @@ final class XlsxReader {
       return best != null
           ? best
           : MenuImport.refused(
-                  corrections.sheet() == null ? FileRejectionReason.NOT_A_MENU : FileRejectionReason.NO_SUCH_SHEET)
+                  corrections.sheet() == null
+                      ? FileRejectionReason.NOT_A_MENU
+                      : FileRejectionReason.NO_SUCH_SHEET)
               .with(new ImportReport(null, null, names, List.of(), List.of(), 0));
     } catch (FileRejectedException tooLarge) {
       throw tooLarge;
@@ -105,7 +110,8 @@ final class XlsxReader {
    * have a name, or are several with a £.
    */
   private static int likeness(MenuImport read) {
-    if (read.refused() == FileRejectionReason.NOT_A_MENU || read.refused() == FileRejectionReason.NO_SUCH_COLUMN) {
+    if (read.refused() == FileRejectionReason.NOT_A_MENU
+        || read.refused() == FileRejectionReason.NO_SUCH_COLUMN) {
       return 0;
     }
     if (read.refused() == FileRejectionReason.NO_PRICE_COLUMN
@@ -166,8 +172,8 @@ final class XlsxReader {
   }
 
   /**
-   * A plain number without marks between thousands, as {@link ParsedPrice} reads it in one way only. Its
-   * format can say pounds, as the sign or the pence would in a text.
+   * A plain number without marks between thousands, as {@link ParsedPrice} reads it in one way
+   * only. Its format can say pounds, as the sign or the pence would in a text.
    */
   private static String number(BigDecimal number, Cell cell) {
     if (Math.abs(number.scale()) > 40) {

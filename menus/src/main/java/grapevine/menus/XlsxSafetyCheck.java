@@ -17,7 +17,10 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /**
- * Validates an xlsx file before the spreadsheet library reads it, and passes on only the parts that are safe. The library trusts its input: it keeps all cells of a row in memory, puts them at any position that the file specifies, processes every formula, and slows down with each new XML element name.
+ * Validates an xlsx file before the spreadsheet library reads it, and passes on only the parts that
+ * are safe. The library trusts its input: it keeps all cells of a row in memory, puts them at any
+ * position that the file specifies, processes every formula, and slows down with each new XML
+ * element name.
  */
 final class XlsxSafetyCheck {
   private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
@@ -128,7 +131,8 @@ final class XlsxSafetyCheck {
     }
     // The library copies a shared formula for each cell, and compares each cell with array
     // formulas.
-    ImportLimits.atMost(ImportLimits.FORMULA_STEPS, formulas * Math.max(longestFormula, cells / 100));
+    ImportLimits.atMost(
+        ImportLimits.FORMULA_STEPS, formulas * Math.max(longestFormula, cells / 100));
   }
 
   /** Of "AB12" it is 28. */

@@ -1,7 +1,8 @@
 package grapevine.menus;
 
 /**
- * Escapes and unescapes the characters that XML cannot represent or would alter, as xlsx files do: a carriage return is {@code _x000D_} (ECMA-376 part 1, 22.9.2.19, ST_Xstring).
+ * Escapes and unescapes the characters that XML cannot represent or would alter, as xlsx files do:
+ * a carriage return is {@code _x000D_} (ECMA-376 part 1, 22.9.2.19, ST_Xstring).
  */
 final class XlsxTextEscapes {
   private static final int LENGTH = "_x000D_".length();

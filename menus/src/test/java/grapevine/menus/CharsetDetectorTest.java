@@ -18,7 +18,8 @@ class CharsetDetectorTest {
 
     assertThat(MenuFileReader.read(list.getBytes(Charset.forName(charset)), PriceUnit.UNKNOWN))
         .isEqualTo(MenuImport.refused(FileRejectionReason.ENCODING_UNKNOWN));
-    assertThat(MenuFileReader.read(list.getBytes(StandardCharsets.UTF_8), PriceUnit.UNKNOWN).dishes())
+    assertThat(
+            MenuFileReader.read(list.getBytes(StandardCharsets.UTF_8), PriceUnit.UNKNOWN).dishes())
         .extracting(ImportedDish::name)
         .containsExactly(dish);
   }

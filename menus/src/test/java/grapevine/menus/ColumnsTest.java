@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A column gets its role from its name, from a guess that the owner can see, or from the owner's choice.
+ * A column gets its role from its name, from a guess that the owner can see, or from the owner's
+ * choice.
  */
 class ColumnsTest {
   @ParameterizedTest
@@ -143,7 +144,8 @@ class ColumnsTest {
         .extracting(ImportReport.Column::example)
         .containsExactly("Kipper", "7.00");
     assertThat(read(file, "price=Rate").refused()).isEqualTo(FileRejectionReason.NO_SUCH_COLUMN);
-    assertThat(read(file, "price=B", "name=B").refused()).isEqualTo(FileRejectionReason.NO_SUCH_COLUMN);
+    assertThat(read(file, "price=B", "name=B").refused())
+        .isEqualTo(FileRejectionReason.NO_SUCH_COLUMN);
     assertThat(dishes(read(file, "price=Tariff"))).containsExactly("Kipper 700");
   }
 

@@ -64,7 +64,8 @@ class CurrenciesTest {
       })
   void the_format_of_a_cell_states_a_currency(String format) throws IOException {
     assertThat(
-            MenuFileReader.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), PriceUnit.POUNDS).refused())
+            MenuFileReader.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), PriceUnit.POUNDS)
+                .refused())
         .isEqualTo(FileRejectionReason.OTHER_CURRENCY);
   }
 
@@ -79,7 +80,10 @@ class CurrenciesTest {
         "General"
       })
   void other_formats_are_pounds(String format) throws IOException {
-    assertThat(dishes(MenuFileReader.read(workbook(format, "Menu\nDish,Price\nTea,2.5"), PriceUnit.UNKNOWN)))
+    assertThat(
+            dishes(
+                MenuFileReader.read(
+                    workbook(format, "Menu\nDish,Price\nTea,2.5"), PriceUnit.UNKNOWN)))
         .containsExactly("Tea 250");
   }
 
@@ -88,7 +92,8 @@ class CurrenciesTest {
     MenuImport menu = read("Dish,Price,Currency\nTea,2.50,GBP\nPie,4.00,EUR");
 
     assertThat(dishes(menu)).containsExactly("Tea 250");
-    assertThat(menu.left()).containsExactly(new SkippedRow(3, "Pie", SkippedRow.Reason.PRICE_UNCLEAR, "EUR"));
+    assertThat(menu.left())
+        .containsExactly(new SkippedRow(3, "Pie", SkippedRow.Reason.PRICE_UNCLEAR, "EUR"));
     assertThat(dishes(read("Dish,Price (EUR),Price (GBP)\nTea,3.00,2.50")))
         .containsExactly("Tea 250");
     assertThat(dishes(read("Euro Café: try all our top prices\nDish,Cup,Mug\nDollar tea,2.50,3")))
@@ -107,6 +112,7 @@ class CurrenciesTest {
     MenuImport menu = read(start + "\nPie;4.20\nLager;€5.00");
 
     assertThat(dishes(menu)).contains("Pie 420");
-    assertThat(menu.left()).contains(new SkippedRow(4, "Lager", SkippedRow.Reason.PRICE_UNCLEAR, "€"));
+    assertThat(menu.left())
+        .contains(new SkippedRow(4, "Lager", SkippedRow.Reason.PRICE_UNCLEAR, "€"));
   }
 }

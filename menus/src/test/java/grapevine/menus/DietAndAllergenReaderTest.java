@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Diets and allergens are imported only if the file declares them, and never inferred.
- */
+/** Diets and allergens are imported only if the file declares them, and never inferred. */
 class DietAndAllergenReaderTest {
   /** Texts for a column of diets, and the diets that each states. */
   private static final List<List<String>> DIETS =

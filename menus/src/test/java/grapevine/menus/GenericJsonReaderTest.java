@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Importing generic JSON with names and prices.
- */
+/** Importing generic JSON with names and prices. */
 class GenericJsonReaderTest {
   @ParameterizedTest
   @ValueSource(

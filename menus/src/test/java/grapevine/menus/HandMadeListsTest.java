@@ -101,7 +101,8 @@ class HandMadeListsTest {
   }
 
   private static MenuImport menu(String... lines) {
-    return MenuFileReader.read(String.join("\n", lines).getBytes(StandardCharsets.UTF_8), PriceUnit.UNKNOWN);
+    return MenuFileReader.read(
+        String.join("\n", lines).getBytes(StandardCharsets.UTF_8), PriceUnit.UNKNOWN);
   }
 
   private static List<String> read(String... lines) {

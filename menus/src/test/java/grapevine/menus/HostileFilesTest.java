@@ -113,7 +113,10 @@ class HostileFilesTest {
     String file = thing.repeat(ImportLimits.FILE_BYTES / thing.length());
 
     assertTimeout(
-        SOON, () -> assertThat(read(file).refused()).isIn(FileRejectionReason.NOT_A_MENU, FileRejectionReason.TOO_LARGE));
+        SOON,
+        () ->
+            assertThat(read(file).refused())
+                .isIn(FileRejectionReason.NOT_A_MENU, FileRejectionReason.TOO_LARGE));
   }
 
   @ParameterizedTest
@@ -137,7 +140,8 @@ class HostileFilesTest {
                 .formatted(choices, dishes, joined(999, "'d%d'"))
             + "'modifiers':[{'id':'m','item_ids':[%s]}]}".formatted(joined(500, "'c%d'"));
 
-    isRefused(file.replace('\'', '"').getBytes(StandardCharsets.UTF_8), FileRejectionReason.TOO_LARGE);
+    isRefused(
+        file.replace('\'', '"').getBytes(StandardCharsets.UTF_8), FileRejectionReason.TOO_LARGE);
   }
 
   @Test
@@ -213,6 +217,7 @@ class HostileFilesTest {
     assertTimeout(
         SOON,
         () ->
-            assertThat(MenuFileReader.read(file, PriceUnit.UNKNOWN)).isEqualTo(MenuImport.refused(reason)));
+            assertThat(MenuFileReader.read(file, PriceUnit.UNKNOWN))
+                .isEqualTo(MenuImport.refused(reason)));
   }
 }

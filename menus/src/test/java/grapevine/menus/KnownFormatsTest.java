@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/**
- * Variations of the supported export formats that the sample files do not cover.
- */
+/** Variations of the supported export formats that the sample files do not cover. */
 class KnownFormatsTest {
   @Test
   void schema_org_parts_may_point_at_each_other_and_have_no_type() {
@@ -78,7 +76,8 @@ class KnownFormatsTest {
     assertThat(menu.dishes()).extracting(ImportedDish::name).containsExactly("Tea", "+ milk");
     assertThat(menu.dishes().get(0).section()).isEqualTo("Hot, brewed");
     assertThat(menu.dishes().get(0).options().get(0).name()).isEqualTo("Serving");
-    assertThat(menu.left()).containsExactly(new SkippedRow(6, "Tea", SkippedRow.Reason.PRICE_MISSING, null));
+    assertThat(menu.left())
+        .containsExactly(new SkippedRow(6, "Tea", SkippedRow.Reason.PRICE_MISSING, null));
   }
 
   @Test

@@ -13,9 +13,7 @@ import java.io.File;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
-/**
- * The module does no I/O, so an uploaded file cannot reach the disk or the network.
- */
+/** The module does no I/O, so an uploaded file cannot reach the disk or the network. */
 class PureModuleTest {
   private static final JavaClasses MENUS =
       new ClassFileImporter()

@@ -10,9 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/**
- * An exported menu is imported unchanged, whatever its dishes are called.
- */
+/** An exported menu is imported unchanged, whatever its dishes are called. */
 class RoundTripTest {
   private static final int MENUS = 200;
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The exact expected result for each sample file. {@code cases.json} describes the difficulty in each.
+ * The exact expected result for each sample file. {@code cases.json} describes the difficulty in
+ * each.
  */
 class SampleFilesTest {
   record Case(String file, PriceUnit prices, String expected) {

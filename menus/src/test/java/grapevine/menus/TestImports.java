@@ -10,9 +10,7 @@ import java.util.List;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/**
- * Imports files that tests write, and summarises the results as short texts.
- */
+/** Imports files that tests write, and summarises the results as short texts. */
 final class TestImports {
   private TestImports() {}
 

@@ -11,9 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * An import reports every part of the file that it did not use.
- */
+/** An import reports every part of the file that it did not use. */
 class UnusedContentTest {
   @Test
   void columns_rows_and_values_of_a_list_are_named() {
@@ -82,7 +80,10 @@ class UnusedContentTest {
         {'categories': [{'id': 'c', 'name': 'Hot', 'item_ids': ['t']}], 'modifiers': [{'id': 'm', 'name': 'Milks'}],
          'items': [{'id': 't', 'name': 'Tea', 'price_info': {'price': 200}, 'image': 'a.jpg'}, {'id': 'x', 'name': 'Cocoa'}]}
         """)))
-        .containsExactly("OPTION Milks", "PART Cocoa, which is not listed under any heading", "PART items.image");
+        .containsExactly(
+            "OPTION Milks",
+            "PART Cocoa, which is not listed under any heading",
+            "PART items.image");
     assertThat(
             unused(
                 json(
@@ -129,7 +130,8 @@ class UnusedContentTest {
 
   @Test
   void what_does_not_fit_into_the_preview_is_counted() {
-    MenuImport menu = read("Dish,Price\n" + "SOUPS\n".repeat(ImportLimits.UNUSED + 6) + "Leek,4.50");
+    MenuImport menu =
+        read("Dish,Price\n" + "SOUPS\n".repeat(ImportLimits.UNUSED + 6) + "Leek,4.50");
 
     assertThat(menu.reading().unused()).hasSize(ImportLimits.UNUSED);
     assertThat(menu.reading().moreUnused()).isEqualTo(5);

@@ -84,7 +84,8 @@ class WordsAndNumbersTest {
     assertThat(ParsedPrice.read("145").needsUnit()).isTrue();
     assertThat(ParsedPrice.read("5.50 / 7.50").saysPounds()).isTrue();
     assertThat(ParsedPrice.read("1,234").saysPounds()).isFalse();
-    assertThat(ParsedPrice.of(new BigDecimal("9.350000000000001")).pence(PriceUnit.POUNDS)).isEqualTo(935);
+    assertThat(ParsedPrice.of(new BigDecimal("9.350000000000001")).pence(PriceUnit.POUNDS))
+        .isEqualTo(935);
   }
 
   @ParameterizedTest
@@ -128,7 +129,9 @@ class WordsAndNumbersTest {
 
   @Test
   void texts_become_one_plain_line() {
-    assertThat(MenuTextCleaner.plain("<p>Leeks,<br>c<b>rea</b>m</p>\n<ul><li>a</li><li>b &amp; c</li></ul>"))
+    assertThat(
+            MenuTextCleaner.plain(
+                "<p>Leeks,<br>c<b>rea</b>m</p>\n<ul><li>a</li><li>b &amp; c</li></ul>"))
         .isEqualTo("Leeks, cream a b & c");
     assertThat(MenuTextCleaner.plain(" Cod&Chips \u00A0 <5 min, I <3 it &copy "))
         .isEqualTo("Cod&Chips <5 min, I <3 it &copy");

@@ -10,9 +10,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
-/**
- * Builds xlsx files in which one part is replaced.
- */
+/** Builds xlsx files in which one part is replaced. */
 final class XlsxFiles {
   private static final int MEGABYTE = 1 << 20;
 

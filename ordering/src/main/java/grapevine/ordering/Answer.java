@@ -3,15 +3,20 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.PermittedSubtypes;
 
-/** A replica manager's answer to a {@link Query}. The wrapper and its type tag stay inside the cluster; clients get the wrapped body, in the format of API v1. */
+/**
+ * A replica manager's answer to a {@link Query}. The wrapper and its type tag stay inside the
+ * cluster; clients get the wrapped body, in the format of API v1.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "a")
 @PermittedSubtypes(Query.Declarations.class)
 public interface Answer {
 
-  /** The requested resource does not exist. {@code code} is a problem code of API v1, such as RESTAURANT_UNKNOWN. */
+  /**
+   * The requested resource does not exist. {@code code} is a problem code of API v1, such as
+   * RESTAURANT_UNKNOWN.
+   */
   record NotFound(String code, String detail) implements Answer {}
 
   /** The query is well-formed but has an invalid value, such as a cursor from a different query. */
   record Invalid(String code, String pointer, String detail) implements Answer {}
-
 }

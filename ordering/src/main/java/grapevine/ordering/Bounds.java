@@ -6,7 +6,10 @@ import grapevine.ordering.text.TextCleaner;
 import java.time.DateTimeException;
 import java.util.List;
 
-/** Upper limits for everything that a client can send. Request constructors reject larger values with a message for the client. */
+/**
+ * Upper limits for everything that a client can send. Request constructors reject larger values
+ * with a message for the client.
+ */
 public final class Bounds {
   public static final int ID_CHARS = 100;
   public static final int NAME_CHARS = 100;
@@ -170,7 +173,8 @@ public final class Bounds {
    *     it is has been added already
    */
   private static IllegalArgumentException refusal(String field, String wrong) {
-    return new InvalidFieldException(field.substring(field.lastIndexOf('.') + 1), field + " " + wrong);
+    return new InvalidFieldException(
+        field.substring(field.lastIndexOf('.') + 1), field + " " + wrong);
   }
 
   public static void present(String field, Object value) {

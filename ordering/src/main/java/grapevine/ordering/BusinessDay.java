@@ -12,6 +12,7 @@ import java.time.ZoneId;
 public record BusinessDay(LocalDate date) {
   /** The time zone of all restaurants. */
   public static final ZoneId LONDON = ZoneId.of("Europe/London");
+
   private static final LocalTime START = LocalTime.of(4, 0);
 
   public static BusinessDay at(long millis) {

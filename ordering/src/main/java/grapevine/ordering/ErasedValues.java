@@ -1,7 +1,9 @@
 package grapevine.ordering;
 
-
-/** The placeholders that replace erased personal data. They are stored on disk, so they must never change. */
+/**
+ * The placeholders that replace erased personal data. They are stored on disk, so they must never
+ * change.
+ */
 public final class ErasedValues {
   /** In place of a name, an address or a reason. */
   public static final String TEXT = "Erased";

@@ -1,6 +1,7 @@
 package grapevine.ordering;
 
 import java.util.Optional;
+
 /**
  * Looks up facts by key, either during a forced decision or in a committed state.
  *

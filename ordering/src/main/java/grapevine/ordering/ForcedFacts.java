@@ -1,11 +1,14 @@
 package grapevine.ordering;
 
-import grapevine.common.release.FeatureLevel;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/** Builds the keys of facts (the key-value pairs that forced updates write), and defines the facts that belong to no single feature. All are stored on disk, so they must never change. */
+/**
+ * Builds the keys of facts (the key-value pairs that forced updates write), and defines the facts
+ * that belong to no single feature. All are stored on disk, so they must never change.
+ */
 public final class ForcedFacts {
 
   /** The kind of an account's fact. The index lists all of these under one subject. */

@@ -1,7 +1,7 @@
 package grapevine.ordering;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.orders.QuarterHour;
 import java.util.List;
 

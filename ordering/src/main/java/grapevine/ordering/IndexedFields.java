@@ -1,8 +1,8 @@
 package grapevine.ordering;
 
-import grapevine.ordering.state.Fact;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import grapevine.ordering.state.Fact;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import java.io.IOException;

@@ -80,7 +80,8 @@ public record OpeningHours(
   public record Span(int opens, int closes) {
     public Span {
       if (!isPossible(opens, closes)) {
-        throw new IllegalArgumentException("an opening period must last between a minute and a day");
+        throw new IllegalArgumentException(
+            "an opening period must last between a minute and a day");
       }
     }
 

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonTypeIdResolver;
 
 /**
- * An update of the replicated state. It carries all the data it needs, such as prices, names and times. So executing it needs no clock and no other process, and has the same result at every replica manager.
+ * An update of the replicated state. It carries all the data it needs, such as prices, names and
+ * times. So executing it needs no clock and no other process, and has the same result at every
+ * replica manager.
  *
  * <p>Each operation has an {@link OperationType}, which its feature lists.
  */

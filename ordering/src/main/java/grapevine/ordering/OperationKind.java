@@ -3,7 +3,10 @@ package grapevine.ordering;
 import grapevine.ordering.state.Fact;
 import java.util.Locale;
 
-/** The kind of an executed operation, by which queries find its row. There is one instance for each kind. The shared kinds are declared here, and the others by their operations. */
+/**
+ * The kind of an executed operation, by which queries find its row. There is one instance for each
+ * kind. The shared kinds are declared here, and the others by their operations.
+ */
 public final class OperationKind {
   public static final OperationKind ORDER = new OperationKind(0, "order");
   public static final OperationKind ORDER_EVENT = new OperationKind(1, "order_event");
@@ -23,7 +26,9 @@ public final class OperationKind {
   private final int number;
   private final String label;
 
-  /** The number is stored on disk, and the label is part of every digest. Neither may ever change. */
+  /**
+   * The number is stored on disk, and the label is part of every digest. Neither may ever change.
+   */
   public OperationKind(int number, String label) {
     this.number = number;
     this.label = label;

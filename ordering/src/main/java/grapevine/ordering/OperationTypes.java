@@ -1,10 +1,10 @@
 package grapevine.ordering;
 
-import grapevine.common.Services;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
+import grapevine.common.Services;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

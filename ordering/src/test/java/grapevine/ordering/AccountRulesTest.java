@@ -1,6 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.execution.ForcedRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
@@ -11,12 +10,13 @@ import grapevine.ordering.accounts.AccountFacts.OwnerFact;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.Optional;

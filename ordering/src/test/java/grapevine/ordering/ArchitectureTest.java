@@ -19,7 +19,9 @@ class ArchitectureTest {
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("grapevine.ordering");
 
-  /** From the bottom to the top. The empty name is the shared kernel, {@code grapevine.ordering}. */
+  /**
+   * From the bottom to the top. The empty name is the shared kernel, {@code grapevine.ordering}.
+   */
   private static final List<List<String>> LAYERS =
       List.of(
           List.of("text"),

@@ -1,7 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.execution.ForcedRules;
-import grapevine.ordering.orders.OrderTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,10 +14,12 @@ import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
@@ -191,7 +191,8 @@ class ForcedRulesTest {
     assertThat(facts.decide(builtIn("m", "WELCOME", "a", use))).isEqualTo(DONE);
   }
 
-  private static Operation builtIn(String key, String voucher, String customer, VoucherUsageLimit use) {
+  private static Operation builtIn(
+      String key, String voucher, String customer, VoucherUsageLimit use) {
     return order(key, customer, voucher, 300, use, line("a", 1));
   }
 

@@ -1,11 +1,10 @@
 package grapevine.ordering;
 
-import grapevine.ordering.state.CursorCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.common.security.ClusterKey;
 import grapevine.ordering.accounts.Role;
@@ -17,6 +16,7 @@ import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Tile;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.vouchers.VoucherCode;
 import grapevine.protocol.CallId;
@@ -60,9 +60,7 @@ class GeneratedInputsTest {
   @Test
   void ids_of_orders_and_messages() {
     optional(
-        random -> DerivedIds.orderId(hash(random)),
-        DerivedIds::parseOrderId,
-        DerivedIds::orderId);
+        random -> DerivedIds.orderId(hash(random)), DerivedIds::parseOrderId, DerivedIds::orderId);
     optional(random -> Message.idOf(hash(random)), Message::parseId, Message::idOf);
   }
 
@@ -83,11 +81,14 @@ class GeneratedInputsTest {
     Fuzz.texts(
             ROUNDS,
             random ->
-                CursorCodec.encode(new ListCursor(random.nextLong(), new CallId(random.nextLong(), random.nextLong()))))
+                CursorCodec.encode(
+                    new ListCursor(
+                        random.nextLong(), new CallId(random.nextLong(), random.nextLong()))))
         .drive(
             CursorCodec::decode,
             CursorCodec.Refused.class,
-            (text, cursor) -> assertThat(CursorCodec.decode(CursorCodec.encode(cursor))).isEqualTo(cursor));
+            (text, cursor) ->
+                assertThat(CursorCodec.decode(CursorCodec.encode(cursor))).isEqualTo(cursor));
   }
 
   @Test

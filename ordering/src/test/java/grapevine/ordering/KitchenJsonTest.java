@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.orders.ReorderBasket;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.ReorderBasket;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
-import grapevine.ordering.restaurants.ConfiguredDish;
-import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -120,7 +120,8 @@ class KitchenJsonTest {
     List<OpeningHours.SpecialDate> closed =
         List.of(new OpeningHours.SpecialDate("2026-12-25", List.of()));
     assertReadsBack(
-        new RestaurantEdit.SetHours("r", new OpeningHours(OpeningHours.never().week(), closed, 30), 5),
+        new RestaurantEdit.SetHours(
+            "r", new OpeningHours(OpeningHours.never().week(), closed, 30), 5),
         "{\"op\":\"set-hours\",\"restaurantId\":\"r\",\"hours\":{\"week\":[[],[],[],[],[],[],[]],"
             + "\"dates\":[{\"date\":\"2026-12-25\",\"spans\":[]}],\"lastOrdersMinutes\":30},"
             + "\"atMillis\":5}");
@@ -195,8 +196,10 @@ class KitchenJsonTest {
             new DeliveryTerms(1, List.of(new DeliveryTerms.Band(1, 2)), 3, List.of()),
             null,
             null);
-    QuoteRequest request = new QuoteRequest("r", FulfilmentType.COLLECTION, null, List.of(), null, 0);
-    ReorderBasket basket = new ReorderBasket("o-1", request, List.of(new ReorderBasket.Missing("i", "I", null)));
+    QuoteRequest request =
+        new QuoteRequest("r", FulfilmentType.COLLECTION, null, List.of(), null, 0);
+    ReorderBasket basket =
+        new ReorderBasket("o-1", request, List.of(new ReorderBasket.Missing("i", "I", null)));
     for (Answer answer :
         List.of(new RestaurantQuery.FoundKitchen(kitchen), new OrderQuery.FoundBasket(basket))) {
       assertThat(Json.read(Json.bytes(answer), Answer.class)).isEqualTo(answer);

@@ -1,11 +1,11 @@
 package grapevine.ordering;
 
-import grapevine.ordering.orders.OrderTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTiming;
 import org.junit.jupiter.api.Test;
 
 /** Times of orders: 20 minutes in the kitchen, 10 on the way. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,8 @@ class RequestJsonTest {
     byte[] foreign = BASKET.replace("voucher", "surprise").getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> Json.readOwn(foreign, QuoteRequest.class))
         .isInstanceOfSatisfying(
-            InvalidJsonException.class, refused -> assertThat(refused.code()).isEqualTo("UNKNOWN_FIELD"));
+            InvalidJsonException.class,
+            refused -> assertThat(refused.code()).isEqualTo("UNKNOWN_FIELD"));
   }
 
   @Test

@@ -7,14 +7,14 @@ import grapevine.common.Json;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetStaffRole;
-import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.ServiceFee;
@@ -57,7 +57,9 @@ class RightsJsonTest {
   @Test
   void links_are_written_in_a_fixed_form() {
     assertStoredAs(
-        new IssueLink("l", new OneTimeLink(OneTimeLink.Purpose.STAFF, "r", StaffRole.DRIVER, null, null, "a", 7)),
+        new IssueLink(
+            "l",
+            new OneTimeLink(OneTimeLink.Purpose.STAFF, "r", StaffRole.DRIVER, null, null, "a", 7)),
         "{'op':'issue-link','linkId':'l','link':{'purpose':'STAFF','restaurantId':'r','job':'DRIVER',"
             + "'issuer':'a','expiresAtMillis':7}}");
     assertStoredAs(

@@ -1,6 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.execution.ForcedRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -8,6 +7,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.Notice;
 import grapevine.ordering.messages.PostMessage;

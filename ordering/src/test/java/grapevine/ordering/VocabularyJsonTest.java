@@ -13,6 +13,8 @@ import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.contacts.DropSubscription;
@@ -25,26 +27,28 @@ import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.RequestErasure;
-import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.ErasureScope;
-import grapevine.ordering.mail.HashedRecipient;
+import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.mail.CheckMailRateLimit;
 import grapevine.ordering.mail.ConfirmEmailAddress;
-import grapevine.ordering.mail.UnsentReason;
+import grapevine.ordering.mail.HashedRecipient;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.RecordUnsentMail;
 import grapevine.ordering.mail.RequestConfirmationMail;
 import grapevine.ordering.mail.RequestPasswordReset;
 import grapevine.ordering.mail.SetMailOptOut;
-import grapevine.ordering.office.AuditedAction;
-import grapevine.ordering.office.RecordDataExport;
-import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.mail.UnsentReason;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.office.AuditEntry;
-import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.office.AuditedAction;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
@@ -73,20 +77,20 @@ import grapevine.ordering.outbox.EndAction;
 import grapevine.ordering.outbox.LastBatch;
 import grapevine.ordering.outbox.LeaseAction;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.StartReconciliation;
-import grapevine.ordering.payments.Reconciliation;
-import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentIssue;
-import grapevine.ordering.payments.RecordPaymentIssue;
-import grapevine.ordering.payments.RecordReconciliation;
-import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.RecordPaymentIssue;
+import grapevine.ordering.payments.RecordProviderStatus;
+import grapevine.ordering.payments.RecordReconciliation;
+import grapevine.ordering.payments.RefreshPayment;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ResolvePaymentIssue;
+import grapevine.ordering.payments.StartReconciliation;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.PaymentTerms;
@@ -96,18 +100,14 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
-import grapevine.ordering.notifications.NotificationType;
-import grapevine.ordering.notifications.SaveSendCursor;
-import grapevine.ordering.notifications.QueueNotifications;
-import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.ordering.webhooks.AddWebhook;
-import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.CompletedDeliveries;
 import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.ResendDelivery;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.SetWebhookState;
@@ -166,7 +166,10 @@ class VocabularyJsonTest {
         {"op":"note-export","entryId":"r","by":null,"atMillis":5,"accountId":"b","orderId":null}\
         """);
     assertReadsBack(
-        new AuditEntry("a", 5, AuditedAction.of(AuditedAction.Kind.REFUND, null, "r", "o-1").with("pence", 35)),
+        new AuditEntry(
+            "a",
+            5,
+            AuditedAction.of(AuditedAction.Kind.REFUND, null, "r", "o-1").with("pence", 35)),
         AuditEntry.class,
         """
         {"by":"a","atMillis":5,"deed":{"kind":"REFUND","restaurantId":"r","orderId":"o-1",\
@@ -307,7 +310,8 @@ class VocabularyJsonTest {
             .replace("PAID", PAID));
     List<ProviderStatus.Refunded> refunds =
         List.of(new ProviderStatus.Refunded("f", 100, Refund.State.DONE, 4));
-    ProviderStatus said = new ProviderStatus("cs_1", ProviderStatus.Stage.TAKEN, null, "pi_1", 800, refunds, null);
+    ProviderStatus said =
+        new ProviderStatus("cs_1", ProviderStatus.Stage.TAKEN, null, "pi_1", 800, refunds, null);
     assertReadsBack(
         new RecordProviderStatus(PAID, said, List.of("g"), false, 5),
         Operation.class,
@@ -349,8 +353,10 @@ class VocabularyJsonTest {
   void cases_and_comparisons_are_written_in_a_fixed_order() {
     PaymentIssue second = new PaymentIssue(PaymentIssue.Kind.SECOND_PAYMENT, "pi_2", 900, "HELD");
     Reconciliation.Report report =
-        new Reconciliation.Report(9, 1, 3, 2, 0, List.of(new Reconciliation.Difference(PAID, second)), 0);
-    Reconciliation.Run run = new Reconciliation.Run(report, Reconciliation.Part.REFUNDS, "re_1", List.of(-1));
+        new Reconciliation.Report(
+            9, 1, 3, 2, 0, List.of(new Reconciliation.Difference(PAID, second)), 0);
+    Reconciliation.Run run =
+        new Reconciliation.Run(report, Reconciliation.Part.REFUNDS, "re_1", List.of(-1));
     assertReadsBack(
         new Batch(
             List.of(
@@ -628,11 +634,17 @@ class VocabularyJsonTest {
                 true,
                 null),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
-            new DeliveryQuery.FoundClaim("o-1", FulfilmentType.DELIVERY, OrderStatus.READY, "c", null),
+            new DeliveryQuery.FoundClaim(
+                "o-1", FulfilmentType.DELIVERY, OrderStatus.READY, "c", null),
             new OrderQuery.FoundPaymentStage(ProviderStatus.Stage.HELD, true),
             new OrderQuery.FoundAdjustment(
                 new AdjustReservation(
-                    "o-1", 1, ReservationLevel.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),
+                    "o-1",
+                    1,
+                    ReservationLevel.PORTIONS,
+                    new TreeMap<>(Map.of("pie", 1L)),
+                    false,
+                    2),
                 true),
             new RestaurantQuery.FoundStock(
                 "r", List.of(new RestaurantQuery.StockLevel("chana", null))),

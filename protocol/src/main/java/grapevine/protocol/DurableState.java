@@ -3,11 +3,12 @@ package grapevine.protocol;
 import java.util.List;
 
 /**
- * What a replica manager finds on its disk when it starts, in addition to the value and the executed
- * operations: what {@link Effect.Save} wrote, and the log. A new database starts from {@link
- * #empty}.
+ * What a replica manager finds on its disk when it starts, in addition to the value and the
+ * executed operations: what {@link Effect.Save} wrote, and the log. A new database starts from
+ * {@link #empty}.
  *
- * @param members the agreed members, including retired ones; a founding member appears only after this member has heard from it (R16)
+ * @param members the agreed members, including retired ones; a founding member appears only after
+ *     this member has heard from it (R16)
  * @param replica timestamps and counters
  * @param log all records that are not discarded, by origin and number
  */

@@ -3,7 +3,8 @@ package grapevine.protocol;
 import java.util.List;
 
 /**
- * An action, such as a disk write or a message to send, that a replica manager returns from a step. The caller must carry out the effects <em>in order</em>.
+ * An action, such as a disk write or a message to send, that a replica manager returns from a step.
+ * The caller must carry out the effects <em>in order</em>.
  *
  * <p>{@code Append}, {@code Discard} and {@code Save} write into the open transaction, as {@link
  * Value} and {@link ExecutedOperations} do. The caller must commit and sync them before it carries

@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * The executed operations table: which call ids were executed here. It recognises a retry even
- * after the update's records were discarded. An update appears in the table as soon as {@link Value#apply} executes it, within the step's open transaction.
+ * after the update's records were discarded. An update appears in the table as soon as {@link
+ * Value#apply} executes it, within the step's open transaction.
  */
 public interface ExecutedOperations {
   Optional<Execution> find(CallId callId);

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An entry of the forced sequence: an update that all members must execute in the same order, or a membership change (R17, R21). A command may be proposed and executed more than once, but only the first
- * time has an effect.
+ * An entry of the forced sequence: an update that all members must execute in the same order, or a
+ * membership change (R17, R21). A command may be proposed and executed more than once, but only the
+ * first time has an effect.
  */
 public sealed interface ForcedCommand {
   /** What must be executed before this command. */

@@ -2,7 +2,10 @@ package grapevine.protocol;
 
 import java.util.List;
 
-/** A {@link Journal} that delegates every call to another journal. A subclass overrides the methods that it wants to observe. */
+/**
+ * A {@link Journal} that delegates every call to another journal. A subclass overrides the methods
+ * that it wants to observe.
+ */
 public abstract class ForwardingJournal implements Journal {
   private final Journal journal;
 

@@ -2,7 +2,10 @@ package grapevine.protocol;
 
 import java.util.Optional;
 
-/** A {@link Value} that delegates every call to another value. A subclass overrides the methods that it wants to observe. */
+/**
+ * A {@link Value} that delegates every call to another value. A subclass overrides the methods that
+ * it wants to observe.
+ */
 public abstract class ForwardingValue implements Value {
   private final Value value;
 

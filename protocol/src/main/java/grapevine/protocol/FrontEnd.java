@@ -13,7 +13,8 @@ import java.util.Optional;
  * A front end. It sends each query and update to {@code fanOut} replica managers, and keeps the
  * timestamp of everything that it has seen.
  *
- * <p>A replica manager that fails during a call is replaced by another. If a replica manager is only slow or busy, a {@link RetryBudget} limits how often another is asked.
+ * <p>A replica manager that fails during a call is replaced by another. If a replica manager is
+ * only slow or busy, a {@link RetryBudget} limits how often another is asked.
  *
  * <p>One thread calls this class, one input at a time.
  */

@@ -2,7 +2,10 @@ package grapevine.protocol;
 
 import java.util.List;
 
-/** An action, such as sending a call or answering a client, that a {@link FrontEnd} returns from a step. The caller must carry out the effects in order. */
+/**
+ * An action, such as sending a call or answering a client, that a {@link FrontEnd} returns from a
+ * step. The caller must carry out the effects in order.
+ */
 public sealed interface FrontEndEffect {
   record Send(String replica, ReplicaCall call) implements FrontEndEffect {}
 

@@ -3,7 +3,9 @@ package grapevine.protocol;
 import java.util.List;
 import java.util.Optional;
 
-/** An input to the {@link FrontEnd} state machine, such as a client's call, a reply or a clock tick. */
+/**
+ * An input to the {@link FrontEnd} state machine, such as a client's call, a reply or a clock tick.
+ */
 public sealed interface FrontEndInput {
   record Tick() implements FrontEndInput {}
 

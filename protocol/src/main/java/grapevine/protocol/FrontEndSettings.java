@@ -6,14 +6,15 @@ import java.util.List;
  * Limits and timeouts of a front end. Timeouts are in ticks.
  *
  * @param fanOut how many replica managers each query and update is sent to
- * @param hedgeTicks if a call has not finished after this long, one more replica manager is asked, if the
- *     budget allows
+ * @param hedgeTicks if a call has not finished after this long, one more replica manager is asked,
+ *     if the budget allows
  * @param acceptFewerAfterTicks after this long, an update with fewer than {@code fanOut}
  *     acknowledgements ends if no other replica manager can be asked
  * @param silentTicks a replica manager that was not heard for this long is asked last
- * @param suspectTicks a replica manager with unanswered calls is asked last after this long a silence, if another one is responding
- * @param retryReserve how many replica managers may be asked in a burst beyond {@code fanOut} ({@link
- *     RetryBudget})
+ * @param suspectTicks a replica manager with unanswered calls is asked last after this long a
+ *     silence, if another one is responding
+ * @param retryReserve how many replica managers may be asked in a burst beyond {@code fanOut}
+ *     ({@link RetryBudget})
  */
 public record FrontEndSettings(
     List<String> replicas,

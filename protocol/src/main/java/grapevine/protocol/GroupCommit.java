@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Commits the writes of many steps in one transaction, and enforces the output rule (R8): no message leaves the process before the data that it reports is on disk. A step's writes go into the open transaction immediately. The step's other effects wait until that transaction is committed.
+ * Commits the writes of many steps in one transaction, and enforces the output rule (R8): no
+ * message leaves the process before the data that it reports is on disk. A step's writes go into
+ * the open transaction immediately. The step's other effects wait until that transaction is
+ * committed.
  *
- * <p>The process and the simulator both use this class; {@link ReplicaManager} does not depend on it.
+ * <p>The process and the simulator both use this class; {@link ReplicaManager} does not depend on
+ * it.
  */
 public final class GroupCommit {
   private final Journal journal;

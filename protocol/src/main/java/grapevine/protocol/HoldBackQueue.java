@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The hold-back queue: calls that wait until this replica manager has executed the updates that they depend on. The queue holds only calls; records that are not ready wait in the {@link UpdateLog}.
+ * The hold-back queue: calls that wait until this replica manager has executed the updates that
+ * they depend on. The queue holds only calls; records that are not ready wait in the {@link
+ * UpdateLog}.
  *
- * <p>The queue's size is limited, and no call stays past its deadline, so a front end always gets an answer
- * (invariant 6).
+ * <p>The queue's size is limited, and no call stays past its deadline, so a front end always gets
+ * an answer (invariant 6).
  */
 final class HoldBackQueue {
   private final int max;

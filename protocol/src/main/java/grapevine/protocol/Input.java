@@ -1,6 +1,9 @@
 package grapevine.protocol;
 
-/** An input to the {@link ReplicaManager} state machine, such as a call, a gossip message or a clock tick. */
+/**
+ * An input to the {@link ReplicaManager} state machine, such as a call, a gossip message or a clock
+ * tick.
+ */
 public sealed interface Input {
   /** One unit of time has passed. All waits are counted in ticks. */
   record Tick() implements Input {}

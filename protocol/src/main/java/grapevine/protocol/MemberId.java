@@ -3,7 +3,9 @@ package grapevine.protocol;
 import java.util.Objects;
 
 /**
- * The identity of a replica manager: a name that an operator chose, and an incarnation, which is a random number chosen when its database was created. A replica manager that loses its disk may reuse its name, but gets a new incarnation and so counts as a different member (R16).
+ * The identity of a replica manager: a name that an operator chose, and an incarnation, which is a
+ * random number chosen when its database was created. A replica manager that loses its disk may
+ * reuse its name, but gets a new incarnation and so counts as a different member (R16).
  *
  * <p>Comparable only to make iteration deterministic.
  */

@@ -1,7 +1,8 @@
 package grapevine.protocol;
 
 /**
- * The state of gossip with one peer. At most one message is in flight. After a timeout, that message counts as lost (R12).
+ * The state of gossip with one peer. At most one message is in flight. After a timeout, that
+ * message counts as lost (R12).
  */
 final class Peer {
   private enum LinkState {

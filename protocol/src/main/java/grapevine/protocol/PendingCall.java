@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a client's call that a front end has not answered yet: which replica managers were asked, what each
- * answered, and how the call ends.
+ * The state of a client's call that a front end has not answered yet: which replica managers were
+ * asked, what each answered, and how the call ends.
  */
 abstract sealed class PendingCall {
   private enum Answer {

@@ -10,9 +10,9 @@ import java.util.Optional;
  * on is executed here.
  *
  * <p>The records of one origin are executed strictly by number, even if a later one is ready first
- * (R2). The lazy replication paper would let the later record go first. Here a count of n in the value timestamp therefore always means
- * that records 1 to n are executed. Forced commands are executed one by one, in the forced sequence
- * (R21).
+ * (R2). The lazy replication paper would let the later record go first. Here a count of n in the
+ * value timestamp therefore always means that records 1 to n are executed. Forced commands are
+ * executed one by one, in the forced sequence (R21).
  */
 final class RecordExecutor {
   private final MemberId me;

@@ -8,10 +8,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Keeps the list of replica managers that a front end may ask. Each replica manager reports the members that it knows (R17). The front end uses the report of the one that has executed the most forced commands.
+ * Keeps the list of replica managers that a front end may ask. Each replica manager reports the
+ * members that it knows (R17). The front end uses the report of the one that has executed the most
+ * forced commands.
  *
  * <p>A report lacks the founders that its sender has not met yet. So the names given at the start
- * stay until a command has changed the members, which happens only after all founders have met. The count F of executed forced commands does not reveal such a change, because a restored cluster begins with the F of its backup.
+ * stay until a command has changed the members, which happens only after all founders have met. The
+ * count F of executed forced commands does not reveal such a change, because a restored cluster
+ * begins with the F of its backup.
  */
 public final class ReplicaDirectory {
   private final TreeSet<String> configured;

@@ -10,7 +10,8 @@ import java.util.TreeSet;
  * A replica manager. It accepts updates, sends their records to its peers by gossip, executes all
  * records in causal order, and answers queries from a state that covers what the client has seen.
  *
- * <p>To accept an update means to log it, not to execute it. The update is executed later, normally when another member has stored it too (R6a).
+ * <p>To accept an update means to log it, not to execute it. The update is executed later, normally
+ * when another member has stored it too (R6a).
  *
  * <p>One thread calls this class, one input at a time. The caller first writes what the returned
  * effects ask for, in the transaction that {@link Value} has written in, and commits it. Only then
@@ -53,7 +54,8 @@ public final class ReplicaManager {
     this.visibility = new RecordVisibility(settings, me, table, timestamps, log.last(me));
     this.recordExecutor = new RecordExecutor(recovered, log, visibility, members, value, executed);
     this.exchange = new GossipExchange(settings, recovered, log, recordExecutor, table, members);
-    this.forced = new PendingForcedUpdates(settings, recordExecutor, table, members, value, executed);
+    this.forced =
+        new PendingForcedUpdates(settings, recordExecutor, table, members, value, executed);
     this.reconfiguration = new Reconfiguration(settings, me, members, table, recordExecutor);
     this.executed = executed;
     this.held = new HoldBackQueue(settings.heldMax());

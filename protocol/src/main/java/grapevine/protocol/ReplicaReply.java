@@ -1,8 +1,8 @@
 package grapevine.protocol;
 
 /**
- * The answer of a replica manager to a call. Every reply carries the highest Lamport timestamp that the replica manager has executed
- * (R9).
+ * The answer of a replica manager to a call. Every reply carries the highest Lamport timestamp that
+ * the replica manager has executed (R9).
  */
 public sealed interface ReplicaReply {
   long call();

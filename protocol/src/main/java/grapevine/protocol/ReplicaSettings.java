@@ -10,10 +10,11 @@ import java.util.TreeSet;
  * Limits and timeouts of a replica manager. Timeouts are in ticks.
  *
  * @param peers names of the other founders; later members join through the forced sequence (R17)
- * @param tolerated how many members may be lost permanently at the same time. As many other members must hold a
- *     record before it is shown, and before a forced update that depends on it is proposed (R6a,
- *     R22)
- * @param degradedAfterTicks an own record that nobody has confirmed for this long is shown anyway: half the shortest deadline (R6a)
+ * @param tolerated how many members may be lost permanently at the same time. As many other members
+ *     must hold a record before it is shown, and before a forced update that depends on it is
+ *     proposed (R6a, R22)
+ * @param degradedAfterTicks an own record that nobody has confirmed for this long is shown anyway:
+ *     half the shortest deadline (R6a)
  * @param leftBehindTicks a member whose disk has gained nothing for this long no longer keeps
  *     records from being discarded, once the log has {@code logBytesMax} (R14)
  * @param logBytesMax see {@code leftBehindTicks}; at twice this size no update is accepted

@@ -2,7 +2,10 @@ package grapevine.protocol;
 
 import java.util.Optional;
 
-/** A front end's latest information about one replica manager. It is only a hint, which may be out of date (R19). */
+/**
+ * A front end's latest information about one replica manager. It is only a hint, which may be out
+ * of date (R19).
+ */
 public record ReplicaView(
     String name,
     boolean isUp,

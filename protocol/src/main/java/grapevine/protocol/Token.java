@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A causal token, which names the updates that a client session depends on (R3). It holds the timestamp of everything that the session has read, and the session's acknowledged writes that it has not read back yet.
+ * A causal token, which names the updates that a client session depends on (R3). It holds the
+ * timestamp of everything that the session has read, and the session's acknowledged writes that it
+ * has not read back yet.
  *
- * <p>Only acknowledged writes enter a token. An unacknowledged write may not exist on any replica manager, so a call that depended on it could never proceed.
+ * <p>Only acknowledged writes enter a token. An unacknowledged write may not exist on any replica
+ * manager, so a call that depended on it could never proceed.
  */
 public record Token(VectorTimestamp vector, List<PendingWrite> pending, long lamport) {
   public static final int PENDING_MAX = 32;
@@ -17,7 +20,8 @@ public record Token(VectorTimestamp vector, List<PendingWrite> pending, long lam
   public Token {
     pending = List.copyOf(pending);
     if (pending.size() > PENDING_MAX) {
-      throw new IllegalArgumentException("a token can have at most " + PENDING_MAX + " pending writes");
+      throw new IllegalArgumentException(
+          "a token can have at most " + PENDING_MAX + " pending writes");
     }
   }
 

@@ -5,8 +5,9 @@ import java.util.Optional;
 /**
  * The replicated state. Its changes go into the open transaction of the current step.
  *
- * <p>An implementation must be deterministic: the result of executing a record depends only on the current state and on that record (R9).
- * Records that do not depend on each other must give the same state whichever is executed first.
+ * <p>An implementation must be deterministic: the result of executing a record depends only on the
+ * current state and on that record (R9). Records that do not depend on each other must give the
+ * same state whichever is executed first.
  */
 public interface Value {
   /**

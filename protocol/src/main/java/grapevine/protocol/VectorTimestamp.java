@@ -10,8 +10,9 @@ import java.util.function.LongBinaryOperator;
  * A vector timestamp: a count for each member, and the count F of forced commands. A missing member
  * counts 0 (R1).
  *
- * <p>Timestamps have only a partial order. Two timestamps can be concurrent, so that neither covers the other, so this
- * class must never be {@code Comparable}, and "does not cover" does not mean "is older".
+ * <p>Timestamps have only a partial order. Two timestamps can be concurrent, so that neither covers
+ * the other, so this class must never be {@code Comparable}, and "does not cover" does not mean "is
+ * older".
  */
 public final class VectorTimestamp {
   public static final VectorTimestamp ZERO = new VectorTimestamp(new MemberId[0], new long[0], 0);
@@ -43,7 +44,10 @@ public final class VectorTimestamp {
     for (int i = 0; i < members.length; i++) {
       if (counts[i] < 1 || (i > 0 && members[i - 1].compareTo(members[i]) >= 0)) {
         throw new IllegalArgumentException(
-            "members must be in ascending order and counts must be positive, not " + members[i] + "=" + counts[i]);
+            "members must be in ascending order and counts must be positive, not "
+                + members[i]
+                + "="
+                + counts[i]);
       }
     }
     return new VectorTimestamp(members, counts, requireCount(forced));

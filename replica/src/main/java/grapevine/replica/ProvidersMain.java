@@ -5,10 +5,10 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.ProviderOptions;
 import grapevine.replica.process.ExitCode;
-import grapevine.replica.provider.Coordinates;
-import grapevine.replica.provider.AreaRestaurants;
-import grapevine.replica.provider.OsmRestaurant;
 import grapevine.replica.provider.AreaHygieneRatings;
+import grapevine.replica.provider.AreaRestaurants;
+import grapevine.replica.provider.Coordinates;
+import grapevine.replica.provider.OsmRestaurant;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderId;
 import grapevine.replica.provider.ProviderResult;
@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code grapevine replica providers}: asks the external APIs once about a postcode, so that an
- * operator sees whether they are reachable from this machine. The command needs no cluster and stores nothing.
+ * operator sees whether they are reachable from this machine. The command needs no cluster and
+ * stores nothing.
  */
 @Command(
     name = "providers",
@@ -84,7 +85,8 @@ final class ProvidersMain extends ServerCommand {
     ProviderResult<AreaRestaurants> area = providers.map().restaurants(tile);
     ProviderResult<AreaHygieneRatings> ratings = providers.hygiene().near(tile);
     print(ProviderId.FSA, ratings instanceof Found ? "ratings found" : ratings);
-    if (area instanceof Found<AreaRestaurants> map && ratings instanceof Found<AreaHygieneRatings> hygiene) {
+    if (area instanceof Found<AreaRestaurants> map
+        && ratings instanceof Found<AreaHygieneRatings> hygiene) {
       List<RatedRestaurant> joined =
           RatedRestaurant.join(map.value().restaurants(), hygiene.value().inspections());
       joined.forEach(restaurant -> print(ProviderId.OVERPASS, line(restaurant)));

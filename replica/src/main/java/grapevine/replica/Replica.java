@@ -10,9 +10,9 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.AddressBook;
@@ -263,8 +263,10 @@ public final class Replica implements AutoCloseable {
     TreeMap<String, HostPort> peers = new TreeMap<>(new AddressBook(configuration.data()).read());
     peers.putAll(peerTargets);
     ClusterJoin joining =
-        new ClusterJoin(configuration, advertised(), tls, peers, newIncarnation, ClusterJoin.PATIENCE);
-    return new DatabaseRecovery(configuration, tls, peers, newIncarnation, DatabaseRecovery.PATIENCE)
+        new ClusterJoin(
+            configuration, advertised(), tls, peers, newIncarnation, ClusterJoin.PATIENCE);
+    return new DatabaseRecovery(
+            configuration, tls, peers, newIncarnation, DatabaseRecovery.PATIENCE)
         .openAfter(joining);
   }
 
@@ -315,7 +317,8 @@ public final class Replica implements AutoCloseable {
   private ReplicaFailure left() {
     return new ReplicaFailure(
         ExitCode.STOPPED,
-        configuration.name() + " has left the cluster; if you start it again, it joins as a new member",
+        configuration.name()
+            + " has left the cluster; if you start it again, it joins as a new member",
         null);
   }
 

@@ -1,7 +1,7 @@
 package grapevine.replica;
 
-import grapevine.common.ServerCommand;
 import grapevine.common.HostPort;
+import grapevine.common.ServerCommand;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ProcessIdentity;
@@ -90,7 +90,9 @@ public final class ReplicaMain extends ServerCommand {
       split = ",",
       paramLabel = "NAME=HOST:PORT",
       description =
-          "the other founding members, comma-separated; omit it for a single member. " + "Later members are found automatically; an address given here overrides the " + "advertised one")
+          "the other founding members, comma-separated; omit it for a single member. "
+              + "Later members are found automatically; an address given here overrides the "
+              + "advertised one")
   private List<String> peers = List.of();
 
   @Option(
@@ -98,20 +100,23 @@ public final class ReplicaMain extends ServerCommand {
       split = ",",
       paramLabel = "URL",
       description =
-          "members of a running cluster to join through, such as http://10.0.0.1:7100; " + "ignored once the data directory has a database")
+          "members of a running cluster to join through, such as http://10.0.0.1:7100; "
+              + "ignored once the data directory has a database")
   private List<String> join = List.of();
 
   @Option(
       names = "--advertise",
       paramLabel = "HOST:PORT",
-      description = "the address at which other members reach this one (default: the --listen address)")
+      description =
+          "the address at which other members reach this one (default: the --listen address)")
   private String advertise;
 
   @Option(
       names = "--fan-out",
       paramLabel = "N",
       description =
-          "how many replica managers receive each call from a front end; N-1 can be " + "lost permanently at the same time (default: ${DEFAULT-VALUE})")
+          "how many replica managers receive each call from a front end; N-1 can be "
+              + "lost permanently at the same time (default: ${DEFAULT-VALUE})")
   private int fanOut = ReplicaConfiguration.Membership.FAN_OUT;
 
   @Option(
@@ -132,14 +137,16 @@ public final class ReplicaMain extends ServerCommand {
       names = "--disk-reserve",
       paramLabel = "MIB",
       description =
-          "refuse updates when less disk space than this is free; 0 for no reserve " + "(default: ${DEFAULT-VALUE})")
+          "refuse updates when less disk space than this is free; 0 for no reserve "
+              + "(default: ${DEFAULT-VALUE})")
   private int diskReserve = ReplicaConfiguration.DISK_RESERVE_MEBIBYTES;
 
   @Option(
       names = "--scrub-rows",
       paramLabel = "N",
       description =
-          "how many database rows to check for damage per second; 0 for none (default: " + "${DEFAULT-VALUE})")
+          "how many database rows to check for damage per second; 0 for none (default: "
+              + "${DEFAULT-VALUE})")
   private int scrubRows = ReplicaConfiguration.SCRUB_ROWS_PER_SECOND;
 
   @Option(

@@ -2,10 +2,10 @@ package grapevine.replica;
 
 import grapevine.common.ServerCommand;
 import grapevine.common.security.ClusterKey;
+import grapevine.database.ClusterRestore;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.DiskFullCheck;
-import grapevine.database.ClusterRestore;
 import grapevine.database.StorageFailedException;
 import grapevine.ordering.erasure.ErasureListFormat;
 import grapevine.protocol.DiskFullException;
@@ -64,7 +64,8 @@ final class RestoreMain extends ServerCommand {
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "the new cluster's directory, empty or missing; each replica manager gets DIR/NAME")
+      description =
+          "the new cluster's directory, empty or missing; each replica manager gets DIR/NAME")
   private Path data;
 
   @Option(
@@ -83,7 +84,9 @@ final class RestoreMain extends ServerCommand {
   @Option(
       names = "--cluster-key",
       paramLabel = "FILE",
-      description = "the old cluster key, which is copied into DIR so that old tokens and guest " + "ids stay valid")
+      description =
+          "the old cluster key, which is copied into DIR so that old tokens and guest "
+              + "ids stay valid")
   private Path clusterKey;
 
   @Option(
@@ -116,7 +119,9 @@ final class RestoreMain extends ServerCommand {
       return failed(
           ExitCode.FAILED,
           DiskFullCheck.isMissingFor(e)
-              ? "there is not enough disk space for " + data + ": free some space, empty that directory, and restore again"
+              ? "there is not enough disk space for "
+                  + data
+                  + ": free some space, empty that directory, and restore again"
               : "cannot read or write: " + e.getMessage());
     }
   }
@@ -156,7 +161,10 @@ final class RestoreMain extends ServerCommand {
   }
 
   private void report(
-      List<String> members, ClusterRestore cluster, RestoredPhotos photos, ErasureListFinder erasures) {
+      List<String> members,
+      ClusterRestore cluster,
+      RestoredPhotos photos,
+      ErasureListFinder erasures) {
     say("Restored " + backup + " for " + String.join(", ", members) + " in " + data);
     if (cluster.executed() > 0) {
       say(
@@ -180,7 +188,9 @@ final class RestoreMain extends ServerCommand {
               + ", or let the owners upload them again.");
     }
     if (!Files.exists(data.resolve(KEY_FILE))) {
-      say("The new directory has no cluster key: tokens and guests of the old cluster " + "will be refused.");
+      say(
+          "The new directory has no cluster key: tokens and guests of the old cluster "
+              + "will be refused.");
       say(
           "Copy the old "
               + KEY_FILE
@@ -221,7 +231,8 @@ final class RestoreMain extends ServerCommand {
             + HexFormat.of().toHexDigits(cluster.digest())
             + (names == null
                 ? ""
-                : ". Start the cluster only if every machine prints this same state. Otherwise," + " restore all of them from the same backup and erasure lists."));
+                : ". Start the cluster only if every machine prints this same state. Otherwise,"
+                    + " restore all of them from the same backup and erasure lists."));
   }
 
   private String startOf(String member) {

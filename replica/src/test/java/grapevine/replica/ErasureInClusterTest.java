@@ -9,14 +9,14 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Operation;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
-import grapevine.ordering.erasure.RequestErasure;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Member;
@@ -388,7 +388,9 @@ class ErasureInClusterTest {
   private static List<String> missing(TestCluster cluster) {
     Erasure erasure = erasure(cluster);
     return read(
-            cluster, "rm1", state -> erasure.missing(ErasureProgress.in(state::fact), state.members()))
+            cluster,
+            "rm1",
+            state -> erasure.missing(ErasureProgress.in(state::fact), state.members()))
         .stream()
         .map(MemberId::name)
         .toList();
@@ -398,7 +400,8 @@ class ErasureInClusterTest {
     return read(cluster, "rm1", state -> state.operation(callId));
   }
 
-  private static <T> T read(TestCluster cluster, String name, CommittedStateSource.Reading<T> reading) {
+  private static <T> T read(
+      TestCluster cluster, String name, CommittedStateSource.Reading<T> reading) {
     try (CommittedStateSource states = cluster.replica(name).newReader()) {
       return states.newest(reading);
     }

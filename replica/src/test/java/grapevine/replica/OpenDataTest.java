@@ -3,31 +3,31 @@ package grapevine.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.places.HygieneRating;
-import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataUpdate.DataRequest;
-import grapevine.ordering.places.OpenDataMode;
-import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.OpenDataSources;
 import grapevine.replica.opendata.ProviderSource;
 import grapevine.replica.opendata.ProviderSource.FetchResult;
+import grapevine.replica.provider.AreaHygieneRatings;
+import grapevine.replica.provider.AreaRestaurants;
 import grapevine.replica.provider.Coordinates;
 import grapevine.replica.provider.FailureReason;
-import grapevine.replica.provider.AreaRestaurants;
+import grapevine.replica.provider.HygieneInspection;
 import grapevine.replica.provider.OsmRestaurant;
 import grapevine.replica.provider.OsmRestaurant.Availability;
-import grapevine.replica.provider.AreaHygieneRatings;
-import grapevine.replica.provider.HygieneInspection;
 import grapevine.replica.provider.ProviderResult;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
@@ -94,7 +94,8 @@ class OpenDataTest {
     RestaurantFound before = fresh.rated(KNOWN);
     AreaRestaurants map = new AreaRestaurants(TILE, List.of(found("node/1", 7L)), false, FETCHED);
     List<OpenDataUpdate> facts =
-        OpenDataSources.area(AreaRequested.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
+        OpenDataSources.area(
+            AreaRequested.now(TILE, FETCHED), map, rated(5L), id -> Optional.of(before));
     assertThat(((RestaurantFound) facts.get(0)).hygiene()).isEqualTo(KNOWN);
   }
 
@@ -103,11 +104,13 @@ class OpenDataTest {
     RestaurantFound second =
         (RestaurantFound) area(List.of(found("node/1", 4L, 5L)), rated(5L)).get(0);
     assertThat(second.fhrsId()).isEqualTo(5L);
-    AreaRestaurants map = new AreaRestaurants(TILE, List.of(found("node/1", 4L, 5L)), false, FETCHED);
+    AreaRestaurants map =
+        new AreaRestaurants(TILE, List.of(found("node/1", 4L, 5L)), false, FETCHED);
     for (ProviderResult<AreaHygieneRatings> hygiene :
         List.of(rated(6L), ProviderResult.<AreaHygieneRatings>failed(FailureReason.TIMEOUT))) {
       assertThat(
-              OpenDataSources.area(AreaRequested.now(TILE, FETCHED), map, hygiene, id -> Optional.of(second)))
+              OpenDataSources.area(
+                  AreaRequested.now(TILE, FETCHED), map, hygiene, id -> Optional.of(second)))
           .startsWith(second);
     }
   }
@@ -210,7 +213,8 @@ class OpenDataTest {
   private static List<OpenDataUpdate> area(
       List<OsmRestaurant> restaurants, ProviderResult<AreaHygieneRatings> hygiene) {
     AreaRestaurants found = new AreaRestaurants(TILE, restaurants, false, FETCHED);
-    return OpenDataSources.area(AreaRequested.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
+    return OpenDataSources.area(
+        AreaRequested.now(TILE, FETCHED), found, hygiene, OpenDataTest::known);
   }
 
   private static Optional<RestaurantFound> known(String id) {
@@ -236,7 +240,9 @@ class OpenDataTest {
   }
 
   private static ProviderResult<AreaHygieneRatings> rated(long fhrsId) {
-    HygieneInspection rating = new HygieneInspection(fhrsId, "Ann's", new HygieneRating("5", "2026-03-01"), null);
-    return new ProviderResult.Found<>(new AreaHygieneRatings(TILE, List.of(rating), false, FETCHED));
+    HygieneInspection rating =
+        new HygieneInspection(fhrsId, "Ann's", new HygieneRating("5", "2026-03-01"), null);
+    return new ProviderResult.Found<>(
+        new AreaHygieneRatings(TILE, List.of(rating), false, FETCHED));
   }
 }

@@ -12,9 +12,9 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.payments.RefreshPayment;
-import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Payload;
@@ -37,7 +37,8 @@ class OutboxTest {
   private static final String ORDER_ID = DerivedIds.orderId(Hash128.of(ORDER));
 
   @TempDir Path directory;
-  private final InMemoryPaymentProvider provider = new InMemoryPaymentProvider(HostClock.SYSTEM::millis);
+  private final InMemoryPaymentProvider provider =
+      new InMemoryPaymentProvider(HostClock.SYSTEM::millis);
   private final AtomicReference<String> firstCaller = new AtomicReference<>();
 
   @Test
@@ -53,7 +54,8 @@ class OutboxTest {
           .contains("grapevine_actions_total{ending=\"later\",kind=\"payment\"} 1.0");
 
       assertThat(provider.pay(provider.statementsOf(ORDER_ID).get(0).checkoutId())).isTrue();
-      Update ask = update(new CallId(2, 2), new RefreshPayment(ORDER_ID, HostClock.SYSTEM.millis()));
+      Update ask =
+          update(new CallId(2, 2), new RefreshPayment(ORDER_ID, HostClock.SYSTEM.millis()));
       link.call(new ReplicaCall.ForcedCall(1_000_001, ask, TestFrontEnd.DEADLINE_TICKS));
 
       await().until(() -> order(link).status().equals("PLACED"));

@@ -26,7 +26,8 @@ public record PersonalData(String name, String phone) {
   }
 
   public PlaceOrder order(CallId callId, String customerId, long atMillis) {
-    return new SoupOrder(orderId(callId), customerId, atMillis).collectedBy(name, phone, "Ask for " + name);
+    return new SoupOrder(orderId(callId), customerId, atMillis)
+        .collectedBy(name, phone, "Ask for " + name);
   }
 
   public CreateAccount account(CallId callId, String guestId) {

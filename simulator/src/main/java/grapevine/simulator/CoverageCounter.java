@@ -25,7 +25,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts how often the simulation reaches each {@link CoverageMark}. This probe never reports a violation. */
+/**
+ * Counts how often the simulation reaches each {@link CoverageMark}. This probe never reports a
+ * violation.
+ */
 public final class CoverageCounter implements Probe {
   private final EnumMap<CoverageMark, Long> counts = new EnumMap<>(CoverageMark.class);
   private final TreeMap<MemberId, Last> last = new TreeMap<>();
@@ -55,7 +58,9 @@ public final class CoverageCounter implements Probe {
   void changed(ReferenceOrder before, ReferenceOrder after) {
     if (after.isOffered() && !before.isOffered()) {
       reached(
-          after.facts().pickUp() == null ? CoverageMark.OFFERED_WITHOUT_A_CELL : CoverageMark.OFFERED_IN_A_CELL);
+          after.facts().pickUp() == null
+              ? CoverageMark.OFFERED_WITHOUT_A_CELL
+              : CoverageMark.OFFERED_IN_A_CELL);
       reachedIf(after.isForLater(), CoverageMark.OFFERED_FOR_LATER);
       reachedIf(before.claim() != null, CoverageMark.OFFERED_AGAIN);
       reachedIf(after.facts().district() != null, CoverageMark.OFFERED_IN_A_DISTRICT);
@@ -160,13 +165,15 @@ public final class CoverageCounter implements Probe {
       VectorTimestamp logged = after.replicaTimestamp();
       reachedIf(executedNow.get(me) < logged.get(me), CoverageMark.WAITED_FOR_A_SECOND_DISK);
       reachedIf(
-          !executedNow.with(me, logged.get(me)).covers(logged), CoverageMark.WAITED_FOR_ANOTHER_ORIGIN);
+          !executedNow.with(me, logged.get(me)).covers(logged),
+          CoverageMark.WAITED_FOR_ANOTHER_ORIGIN);
     }
     if (step.input instanceof Input.Received received) {
       Gossip gossip = received.gossip();
       reachedIf(step.appended == 0 && !gossip.records().isEmpty(), CoverageMark.STALE_GOSSIP);
       reachedIf(
-          gossip.records().stream().anyMatch(each -> isGap(each, after)), CoverageMark.STUB_WAS_A_GAP);
+          gossip.records().stream().anyMatch(each -> isGap(each, after)),
+          CoverageMark.STUB_WAS_A_GAP);
     }
   }
 
@@ -180,7 +187,8 @@ public final class CoverageCounter implements Probe {
     if (effect instanceof Effect.Send send) {
       Gossip gossip = send.gossip();
       reachedIf(!gossip.records().isEmpty() && isCutShort(gossip), CoverageMark.GOSSIP_CUT_SHORT);
-      reachedIf(gossip.records().stream().anyMatch(RecordStub.class::isInstance), CoverageMark.STUB_SENT);
+      reachedIf(
+          gossip.records().stream().anyMatch(RecordStub.class::isInstance), CoverageMark.STUB_SENT);
     } else if (effect instanceof Effect.Reply reply) {
       replied(reply.reply());
     }
@@ -208,7 +216,8 @@ public final class CoverageCounter implements Probe {
     reachedIf(reply.outcome() == Outcome.NO_MAJORITY, CoverageMark.REFUSED_NO_MAJORITY);
     reachedIf(reply.outcome() == Outcome.OPEN, CoverageMark.FORCED_LEFT_OPEN);
     reachedIf(
-        reply instanceof ReplicaReply.ForcedReply forced && forced.known(), CoverageMark.FORCED_AGAIN);
+        reply instanceof ReplicaReply.ForcedReply forced && forced.known(),
+        CoverageMark.FORCED_AGAIN);
     reachedIf(reply.outcome() == Outcome.NOT_COVERED, CoverageMark.NOT_COVERED_AT_DEADLINE);
     reachedIf(reply.outcome() == Outcome.BUSY, CoverageMark.REFUSED_BUSY);
     reachedIf(reply.outcome() == Outcome.OFFLINE, CoverageMark.REFUSED_OFFLINE);

@@ -2,7 +2,10 @@ package grapevine.simulator;
 
 import grapevine.simulator.check.CoverageMark;
 
-/** The minimum number of times that an event must occur in a thousand seeds, on average. A range of seeds is only a sample, so the range fails only if its count is too low to be chance. */
+/**
+ * The minimum number of times that an event must occur in a thousand seeds, on average. A range of
+ * seeds is only a sample, so the range fails only if its count is too low to be chance.
+ */
 record CoverageMinimum(int perThousand) {
   /** How likely a range may fail if the true average is at the floor. Above it, this falls fast. */
   private static final double CHANCE_MAX = 1e-4;

@@ -13,8 +13,8 @@ import grapevine.simulator.diagram.Diagram;
 import grapevine.simulator.diagram.DiagramStep;
 import grapevine.simulator.diagram.DiagramStep.Kind;
 import grapevine.simulator.world.Network;
-import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +49,14 @@ final class DiagramTrace implements Trace {
       String text = "writes " + append.record().dot() + " to its disk";
       add(micros, Kind.EVENT, who, null, null, text, List.of(name(append.record().callId())));
     } else if (isOfClients(what)) {
-      add(micros, Kind.EVENT, who, null, null, verb + " " + TraceFormatter.of(what), updatesOf(what));
+      add(
+          micros,
+          Kind.EVENT,
+          who,
+          null,
+          null,
+          verb + " " + TraceFormatter.of(what),
+          updatesOf(what));
     }
   }
 
@@ -115,7 +122,8 @@ final class DiagramTrace implements Trace {
       Integer message,
       String text,
       List<String> updates) {
-    String time = String.format(Locale.ROOT, "%.6f s", (double) micros / VirtualTimeScheduler.SECOND);
+    String time =
+        String.format(Locale.ROOT, "%.6f s", (double) micros / VirtualTimeScheduler.SECOND);
     String cut =
         text == null || text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + " …";
     steps.add(new DiagramStep(kind, at, to, message, cut, updates, time));

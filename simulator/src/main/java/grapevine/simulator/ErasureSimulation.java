@@ -5,24 +5,29 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.ErasedDataChecker;
-import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.OrderIndexChecker;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.client.ErasureWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
+import grapevine.simulator.world.FaultInjector;
+import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.SimulatedErasureJobs;
-import grapevine.simulator.world.FaultKind;
-import grapevine.simulator.world.FaultInjector;
-import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 
-/** Simulates one seed in which customers' personal data is erased. The cluster has the same faults and protocol checks as in a {@link Simulation}. In some runs a member is also retired during a network partition, and returns late. After the faults end, every erasure must complete within a time limit. */
+/**
+ * Simulates one seed in which customers' personal data is erased. The cluster has the same faults
+ * and protocol checks as in a {@link Simulation}. In some runs a member is also retired during a
+ * network partition, and returns late. After the faults end, every erasure must complete within a
+ * time limit.
+ */
 final class ErasureSimulation {
   /** A change of the members may take 20 s, and a few erasures in a row take 5 s. */
   private static final long REST_MICROS = 40 * VirtualTimeScheduler.SECOND;
@@ -74,7 +79,8 @@ final class ErasureSimulation {
     new SimulatedErasureJobs(world, clock, checker::purged, this::reached).begin();
     people.begin();
     faults.begin();
-    long loadMicros = random.between(2 * VirtualTimeScheduler.SECOND, 4 * VirtualTimeScheduler.SECOND);
+    long loadMicros =
+        random.between(2 * VirtualTimeScheduler.SECOND, 4 * VirtualTimeScheduler.SECOND);
     if (random.chance(EXILE_RUNS)) {
       world.after(random.between(0, loadMicros / 3), () -> faults.exile(loadMicros));
     }

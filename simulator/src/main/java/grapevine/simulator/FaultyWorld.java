@@ -1,16 +1,16 @@
 package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
-import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.CompositeProbe;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
-import grapevine.simulator.world.SeededRandom;
-import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.FaultInjector;
+import grapevine.simulator.world.FaultKind;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.SimulatedRollingUpgrade;
-import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
 import java.util.EnumSet;
@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A simulated cluster of random size, with all protocol checkers and with fault injection. */
-record FaultyWorld(World world, SimulatedRollingUpgrade releases, FaultInjector faults) implements AutoCloseable {
+record FaultyWorld(World world, SimulatedRollingUpgrade releases, FaultInjector faults)
+    implements AutoCloseable {
   /**
    * @param more the probes of this kind of run
    */
@@ -31,8 +32,10 @@ record FaultyWorld(World world, SimulatedRollingUpgrade releases, FaultInjector 
     WorldSettings settings = WorldSettings.draw(random.fork("settings"));
     CompositeProbe checkers = CompositeProbe.all(settings.replicas(), settings.tolerated());
     boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
-    SimulatedRollingUpgrade releases = new SimulatedRollingUpgrade(checkers, random.fork("releases"), isMixed);
-    CompositeProbe probes = new CompositeProbe(List.of(checkers, new CompositeProbe(more), releases));
+    SimulatedRollingUpgrade releases =
+        new SimulatedRollingUpgrade(checkers, random.fork("releases"), isMixed);
+    CompositeProbe probes =
+        new CompositeProbe(List.of(checkers, new CompositeProbe(more), releases));
     World world = new World(settings, newDisk, probes, trace, random.fork("world"));
     releases.begin(world);
     return new FaultyWorld(

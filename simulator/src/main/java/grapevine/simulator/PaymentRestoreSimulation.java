@@ -2,15 +2,15 @@ package grapevine.simulator;
 
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
-import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.CompositeProbe;
+import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.PaymentWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.SqliteDisk;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.SimulatedRollingUpgrade;
-import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
@@ -21,7 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Simulates one seed in which a cluster with online payments is lost, and is restored from a backup with the real SQLite code. The payment provider has made charges and refunds that are missing from the backup. No customer may be charged or refunded a second time. */
+/**
+ * Simulates one seed in which a cluster with online payments is lost, and is restored from a backup
+ * with the real SQLite code. The payment provider has made charges and refunds that are missing
+ * from the backup. No customer may be charged or refunded a second time.
+ */
 final class PaymentRestoreSimulation {
   private static final int INCARNATIONS_LATER = 5000;
 

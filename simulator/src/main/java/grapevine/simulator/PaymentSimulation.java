@@ -1,24 +1,29 @@
 package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
+import grapevine.simulator.check.OrderIndexChecker;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.SideEffectDurabilityChecker;
-import grapevine.simulator.check.OrderIndexChecker;
 import grapevine.simulator.client.PaymentWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
-import grapevine.simulator.world.SeededRandom;
-import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.FaultInjector;
-import grapevine.simulator.world.VirtualTimeScheduler;
+import grapevine.simulator.world.FaultKind;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 
-/** Simulates one seed in which customers pay online. The cluster has the same faults and checks as in a {@link Simulation}, plus faults of the payment provider and the clocks. After the faults end, every order and every outbox action must finish within a time limit. Then all charges and refunds must be correct. */
+/**
+ * Simulates one seed in which customers pay online. The cluster has the same faults and checks as
+ * in a {@link Simulation}, plus faults of the payment provider and the clocks. After the faults
+ * end, every order and every outbox action must finish within a time limit. Then all charges and
+ * refunds must be correct.
+ */
 final class PaymentSimulation {
   /** The provider and the clocks stay bad for so much longer than the cluster. */
   private static final long LONGER_MICROS = 4 * VirtualTimeScheduler.SECOND;

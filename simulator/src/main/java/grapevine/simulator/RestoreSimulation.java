@@ -6,18 +6,18 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.CompositeProbe;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.OrderIndexChecker;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.client.RestoreSurvivingClient;
 import grapevine.simulator.disk.SqliteDisk;
-import grapevine.simulator.world.SeededRandom;
-import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.FaultInjector;
+import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.LinkObserver;
-import grapevine.simulator.world.VirtualTimeScheduler;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
 import java.io.IOException;
@@ -30,12 +30,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Simulates one seed in which the whole cluster is lost and restored from a backup, with the real SQLite code. The clients keep their tokens, which may refer to updates that are missing from the backup. Every order in the backup must still exist, and every client must be able to continue. */
+/**
+ * Simulates one seed in which the whole cluster is lost and restored from a backup, with the real
+ * SQLite code. The clients keep their tokens, which may refer to updates that are missing from the
+ * backup. Every order in the backup must still exist, and every client must be able to continue.
+ */
 final class RestoreSimulation {
   private static final int CLIENTS = 4;
   private static final int INCARNATIONS_LATER = 5000;
 
-  /** To {@link OrderIndexChecker}, the backup is a member that joins and is the donor of all new ones. */
+  /**
+   * To {@link OrderIndexChecker}, the backup is a member that joins and is the donor of all new
+   * ones.
+   */
   private static final MemberId BACKUP = new MemberId("backup", 1);
 
   /** A starting replica manager accepts updates after at most 2 s. Then a call takes some ms. */
@@ -143,7 +150,9 @@ final class RestoreSimulation {
     CompositeProbe probes =
         new CompositeProbe(
             List.of(
-                CompositeProbe.sinceRestore(settings.replicas(), settings.tolerated()), openWork, first()));
+                CompositeProbe.sinceRestore(settings.replicas(), settings.tolerated()),
+                openWork,
+                first()));
     World world =
         new World(settings, me -> restored(me, cluster), probes, trace, random.fork("next"));
     try (world) {
@@ -201,7 +210,8 @@ final class RestoreSimulation {
   }
 
   private CompositeProbe all() {
-    return new CompositeProbe(List.of(CompositeProbe.all(settings.replicas(), settings.tolerated()), openWork));
+    return new CompositeProbe(
+        List.of(CompositeProbe.all(settings.replicas(), settings.tolerated()), openWork));
   }
 
   private static boolean isShown(World world, String replica, Payload order) {

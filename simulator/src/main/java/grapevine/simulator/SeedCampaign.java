@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs the simulation for many seeds on several threads, each seed on one thread. Stops early after ten violations. */
+/**
+ * Runs the simulation for many seeds on several threads, each seed on one thread. Stops early after
+ * ten violations.
+ */
 final class SeedCampaign {
   private static final int VIOLATIONS_MAX = 10;
   private static final long ABANDON_MILLIS_MAX = 10_000;
@@ -190,7 +193,8 @@ final class SeedCampaign {
     run.faults().forEach((kind, times) -> capped.merge(kind, FAULT_FLOOR.capped(times), Long::sum));
     run.marks()
         .counts()
-        .forEach((mark, times) -> capped.merge(mark, CoverageMinimum.of(mark).capped(times), Long::sum));
+        .forEach(
+            (mark, times) -> capped.merge(mark, CoverageMinimum.of(mark).capped(times), Long::sum));
     sqliteSeeds += runs.isOnSqlite(run.seed()) ? 1 : 0;
     done();
   }

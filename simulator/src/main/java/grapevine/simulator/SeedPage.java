@@ -19,7 +19,8 @@ public final class SeedPage implements LongFunction<String> {
         SeedReplay.violationOf(() -> Simulation.run(seed, MemoryDisk::new, trace));
     if (violation.isEmpty() && SeedRun.hasPayments(seed)) {
       DiagramTrace paying = new DiagramTrace();
-      violation = SeedReplay.violationOf(() -> PaymentSimulation.run(seed, MemoryDisk::new, paying));
+      violation =
+          SeedReplay.violationOf(() -> PaymentSimulation.run(seed, MemoryDisk::new, paying));
       if (violation.isPresent()) {
         return page(seed, paying, violation);
       }

@@ -4,8 +4,8 @@ import grapevine.protocol.MemberId;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.MemoryDisk;
-import grapevine.simulator.disk.SqliteDisk;
 import grapevine.simulator.disk.OrderingStateDisk;
+import grapevine.simulator.disk.SqliteDisk;
 import grapevine.simulator.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,12 @@ import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Runs all simulations of one seed. Every seed runs in memory. Every twentieth seed runs again with the real SQLite code, and must take exactly the same steps. A different seed in every twenty also restores a cluster from a backup. Every third seed has a second run, in which customers pay online. */
+/**
+ * Runs all simulations of one seed. Every seed runs in memory. Every twentieth seed runs again with
+ * the real SQLite code, and must take exactly the same steps. A different seed in every twenty also
+ * restores a cluster from a backup. Every third seed has a second run, in which customers pay
+ * online.
+ */
 final class SeedRun {
   static final int SQLITE_EVERY = 20;
   static final int PAYMENTS_EVERY = 3;

@@ -1,27 +1,27 @@
 package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
-import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.CoverageMark;
-import grapevine.simulator.check.OversellingChecker;
 import grapevine.simulator.check.AdminDecisionModel;
-import grapevine.simulator.check.Probe;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.OrderIndexChecker;
+import grapevine.simulator.check.OversellingChecker;
+import grapevine.simulator.check.Probe;
 import grapevine.simulator.client.FeatureWorkloads;
-import grapevine.simulator.client.UniqueNameWorkload;
+import grapevine.simulator.client.NonRetryingClient;
 import grapevine.simulator.client.OrderWorkload;
 import grapevine.simulator.client.ReservationWorkload;
-import grapevine.simulator.client.NonRetryingClient;
+import grapevine.simulator.client.UniqueNameWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.history.HistoryCounts;
-import grapevine.simulator.world.SeededRandom;
-import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.FaultInjector;
+import grapevine.simulator.world.FaultKind;
 import grapevine.simulator.world.LinkObserver;
 import grapevine.simulator.world.Network;
-import grapevine.simulator.world.VirtualTimeScheduler;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import grapevine.simulator.world.WorldSettings;
 import java.util.EnumSet;
@@ -30,7 +30,11 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Simulates a cluster for one seed. The first phase has faults and load, and runs every check after every step. Then all faults end. Within a time limit, every call must be answered, all replica managers must converge, and all logs must become empty. */
+/**
+ * Simulates a cluster for one seed. The first phase has faults and load, and runs every check after
+ * every step. Then all faults end. Within a time limit, every call must be answered, all replica
+ * managers must converge, and all logs must become empty.
+ */
 public final class Simulation {
   private static final long FAULTS_BEGIN_MICROS = VirtualTimeScheduler.SECOND / 2;
 
@@ -79,7 +83,8 @@ public final class Simulation {
    * How long the network may still repeat old messages. One of them can report a replica manager as
    * offline that is online again.
    */
-  private static final long OLD_MESSAGES_MICROS = Network.REPLAYED_MICROS_MAX + VirtualTimeScheduler.SECOND;
+  private static final long OLD_MESSAGES_MICROS =
+      Network.REPLAYED_MICROS_MAX + VirtualTimeScheduler.SECOND;
 
   /** The share of runs with telephone orders, own drivers and an office. They cost time. */
   private static final double RESTAURANT_RUNS = 1.0 / 3;
@@ -116,7 +121,8 @@ public final class Simulation {
     }
     OversellingChecker reservations = ReservationWorkload.newChecker();
     AdminDecisionModel office = new AdminDecisionModel();
-    List<Probe> probes = List.of(reservations, office, new OrderIndexChecker(marks::changed), marks);
+    List<Probe> probes =
+        List.of(reservations, office, new OrderIndexChecker(marks::changed), marks);
     this.cluster = FaultyWorld.of(random, kinds, probes, newDisk, trace);
     this.world = cluster.world();
     this.waits = new SimulatedWait(world);

@@ -45,7 +45,8 @@ class SeedCampaignTest {
 
   @Test
   void a_violation_fails_the_campaign() {
-    List<SeedCampaign.Violation> violations = List.of(new SeedCampaign.Violation(3, "same-digest: ..."));
+    List<SeedCampaign.Violation> violations =
+        List.of(new SeedCampaign.Violation(3, "same-digest: ..."));
     SeedCampaign.Result result = result(violations, List.of());
 
     assertThat(result.isGood()).isFalse();

@@ -30,7 +30,8 @@ class SimulationTest {
       assertThat(result.readsOfOthers()).isGreaterThan(seeds);
       // These seeds reach even the marks whose floors need a longer range.
       assertThat(result.marks())
-          .containsOnlyKeys(Stream.of(CoverageMark.values()).filter(SeedCampaign.Runs.ALL::reaches).toList())
+          .containsOnlyKeys(
+              Stream.of(CoverageMark.values()).filter(SeedCampaign.Runs.ALL::reaches).toList())
           .doesNotContainValue(0L);
     }
     assertThat(result.seeds()).isEqualTo(seeds);
@@ -44,7 +45,8 @@ class SimulationTest {
     int threads = Runtime.getRuntime().availableProcessors();
 
     SeedCampaign.Result result =
-        SeedCampaign.run(SeedCampaign.Runs.ERASURES, first, first + seeds - 1, threads, progress -> {});
+        SeedCampaign.run(
+            SeedCampaign.Runs.ERASURES, first, first + seeds - 1, threads, progress -> {});
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
@@ -55,7 +57,8 @@ class SimulationTest {
   @Test
   void a_seed_with_erasures_takes_the_same_steps_on_sqlite() {
     assertThat(SeedRun.erasesOnSqlite(100)).isTrue();
-    assertThat(SeedRun.runErasures(100).marks().counts()).containsKey(CoverageMark.CAUSAL_ORDER_ERASED);
+    assertThat(SeedRun.runErasures(100).marks().counts())
+        .containsKey(CoverageMark.CAUSAL_ORDER_ERASED);
   }
 
   /** Here a forced order is in the sequence twice, and is erased in between. */

@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.io.Content;
 
-/** The HTTP endpoints with which scripts control the stand-in. They require the API key. {@link #HELP} lists them. */
+/**
+ * The HTTP endpoints with which scripts control the stand-in. They require the API key. {@link
+ * #HELP} lists them.
+ */
 record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSender events) {
   static final String PATH = "/control/";
   static final String HELP =
@@ -85,18 +88,22 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
         StripeOperation call = choice(form, "call", StripeOperation.values());
         yield set(choice(form, "mishap", StripeFaults.Fault.values()), it -> faults.next(call, it));
       }
-      case "POST service" -> set(choice(form, "is", StripeFaults.Service.values()), faults::setService);
+      case "POST service" ->
+          set(choice(form, "is", StripeFaults.Service.values()), faults::setService);
       case "POST resume" -> set(faults, StripeFaults::resume);
       case "POST disconnect" -> set(form.text("account"), faults::disconnect);
       case "POST heal" -> set(faults, StripeFaults::heal);
-      case "POST events" -> set(choice(form, "mode", WebhookEventSender.Mode.values()), events::setMode);
+      case "POST events" ->
+          set(choice(form, "mode", WebhookEventSender.Mode.values()), events::setMode);
       case "POST skip" ->
           set(Duration.ofSeconds(form.number("seconds", 0, SKIP_SECONDS_MAX)), ledger::skip);
-      default -> throw StripeApiException.of(404, null, "There is no such control; see standin --help.");
+      default ->
+          throw StripeApiException.of(404, null, "There is no such control; see standin --help.");
     };
   }
 
-  private static Supplier<Object> onPayment(FormParameters form, Function<String, Payment> control) {
+  private static Supplier<Object> onPayment(
+      FormParameters form, Function<String, Payment> control) {
     String id = form.text("id");
     return () -> control.apply(id);
   }

@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The parameters and the behaviour of each Stripe operation. Parameters are validated in a separate first step, because Stripe stores no response for an idempotency key until the operation has started. */
+/**
+ * The parameters and the behaviour of each Stripe operation. Parameters are validated in a separate
+ * first step, because Stripe stores no response for an idempotency key until the operation has
+ * started.
+ */
 record Endpoints(Ledger ledger, String baseUrl) {
   private static final long PENCE_MIN = 30;
   private static final long PENCE_MAX = 99_999_999;
@@ -21,7 +25,8 @@ record Endpoints(Ledger ledger, String baseUrl) {
   private static final String TO_INTENT = "payment_intent." + OF_INTENT;
 
   /** Checks the parameters, and returns the work. Both throw a {@link StripeApiException}. */
-  Supplier<StandInResponse> prepare(StripeOperation.Match match, String account, FormParameters form) {
+  Supplier<StandInResponse> prepare(
+      StripeOperation.Match match, String account, FormParameters form) {
     String id = match.subject();
     Supplier<StandInResponse> work =
         switch (match.call()) {
@@ -129,7 +134,8 @@ record Endpoints(Ledger ledger, String baseUrl) {
     };
   }
 
-  private static ObjectNode shape(PaymentStore.Kind kind, Ledger.Listed listed, List<String> expand) {
+  private static ObjectNode shape(
+      PaymentStore.Kind kind, Ledger.Listed listed, List<String> expand) {
     Payment payment = listed.payment();
     return switch (kind) {
       case INTENTS -> StripeJson.intent(payment, expand);

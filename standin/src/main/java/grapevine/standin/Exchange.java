@@ -13,7 +13,10 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** One HTTP request, and the methods that respond to it. Any thread may send the response, but only once. */
+/**
+ * One HTTP request, and the methods that respond to it. Any thread may send the response, but only
+ * once.
+ */
 record Exchange(Request request, Response response, Callback done) {
   private static final int BODY_BYTES_MAX = 16_384;
 
@@ -45,7 +48,8 @@ record Exchange(Request request, Response response, Callback done) {
     if (body.length > BODY_BYTES_MAX
         || !query.isEmpty()
         || (body.length > 0 && !type.startsWith("application/x-www-form-urlencoded"))) {
-      throw StripeApiException.invalid(null, "Send the parameters in the body, as a form of at most 16 KiB.");
+      throw StripeApiException.invalid(
+          null, "Send the parameters in the body, as a form of at most 16 KiB.");
     }
     return new FormParameters(new String(body, StandardCharsets.UTF_8));
   }

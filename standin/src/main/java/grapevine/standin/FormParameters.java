@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The form parameters of one API call. Reading a parameter removes it, so that only unknown parameters remain. */
+/**
+ * The form parameters of one API call. Reading a parameter removes it, so that only unknown
+ * parameters remain.
+ */
 final class FormParameters {
   private static final int METADATA_MAX = 50;
   private static final int METADATA_KEY_MAX = 40;
@@ -21,7 +24,8 @@ final class FormParameters {
       String[] parts = pair.split("=", 2);
       String name = decode(parts[0]);
       if (parts.length < 2 || left.put(name, decode(parts[1])) != null) {
-        throw StripeApiException.invalid(null, "The parameter " + name + " must have exactly one value.");
+        throw StripeApiException.invalid(
+            null, "The parameter " + name + " must have exactly one value.");
       }
     }
   }
@@ -30,7 +34,8 @@ final class FormParameters {
   String optional(String name) {
     String value = left.remove(name);
     if ("".equals(value)) {
-      throw StripeApiException.invalid("parameter_invalid_empty", "The parameter " + name + " is empty.");
+      throw StripeApiException.invalid(
+          "parameter_invalid_empty", "The parameter " + name + " is empty.");
     }
     return value;
   }
@@ -38,7 +43,8 @@ final class FormParameters {
   String text(String name) {
     String value = optional(name);
     if (value == null) {
-      throw StripeApiException.invalid("parameter_missing", "Missing required param: " + name + ".");
+      throw StripeApiException.invalid(
+          "parameter_missing", "Missing required param: " + name + ".");
     }
     return value;
   }
@@ -50,7 +56,8 @@ final class FormParameters {
   String oneOf(String name, List<String> allowed) {
     String value = text(name);
     if (!allowed.contains(value)) {
-      throw StripeApiException.invalid(null, "Invalid " + name + ": must be one of " + allowed + ".");
+      throw StripeApiException.invalid(
+          null, "Invalid " + name + ": must be one of " + allowed + ".");
     }
     return value;
   }
@@ -92,7 +99,8 @@ final class FormParameters {
 
   void refuseTheRest() {
     if (!left.isEmpty()) {
-      throw StripeApiException.invalid("parameter_unknown", "Received unknown parameter: " + left.firstKey());
+      throw StripeApiException.invalid(
+          "parameter_unknown", "Received unknown parameter: " + left.firstKey());
     }
   }
 

@@ -9,7 +9,10 @@ import java.util.Locale;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.util.StringUtil;
 
-/** The checkout page on which a customer makes a simulated payment. It has no JavaScript, and does not ask for card details. */
+/**
+ * The checkout page on which a customer makes a simulated payment. It has no JavaScript, and does
+ * not ask for card details.
+ */
 record HostedCheckoutPage(Ledger ledger) {
   static final String PATH = "/pay/";
   private static final String FRAME = resource("page.html");

@@ -5,7 +5,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Stores the first response for each account's idempotency keys for one day. A restart forgets them. Thread-safe. */
+/**
+ * Stores the first response for each account's idempotency keys for one day. A restart forgets
+ * them. Thread-safe.
+ */
 final class IdempotencyKeys {
   private static final int LENGTH_MAX = 255;
 
@@ -34,7 +37,8 @@ final class IdempotencyKeys {
    */
   synchronized StandInResponse begin(String account, String key, byte[] digest, long nowMillis) {
     if (key.isEmpty() || key.length() > LENGTH_MAX) {
-      throw StripeApiException.invalid(null, "An idempotency key must have 1 to " + LENGTH_MAX + " characters.");
+      throw StripeApiException.invalid(
+          null, "An idempotency key must have 1 to " + LENGTH_MAX + " characters.");
     }
     forgetOld(nowMillis);
     Use first = uses.putIfAbsent(account + " " + key, new Use(digest, nowMillis));
@@ -43,10 +47,14 @@ final class IdempotencyKeys {
     }
     if (!Arrays.equals(first.digest, digest)) {
       throw new StripeApiException(
-          400, "idempotency_error", null, "This idempotency key was first used with different parameters.");
+          400,
+          "idempotency_error",
+          null,
+          "This idempotency key was first used with different parameters.");
     }
     if (first.answer == null) {
-      throw StripeApiException.of(409, "idempotency_key_in_use", "A call with this key is still running.");
+      throw StripeApiException.of(
+          409, "idempotency_key_in_use", "A call with this key is still running.");
     }
     return new StandInResponse(first.answer.status(), first.answer.body(), true);
   }

@@ -12,7 +12,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** All payments in the stand-in, and Stripe's rules for them. The public methods simulate the actions of customers, banks and dashboard users. Their {@code id} is the id of a Checkout Session, a PaymentIntent or a Grapevine order. They throw a {@link StripeApiException} if the payment's state does not allow the action. Thread-safe. */
+/**
+ * All payments in the stand-in, and Stripe's rules for them. The public methods simulate the
+ * actions of customers, banks and dashboard users. Their {@code id} is the id of a Checkout
+ * Session, a PaymentIntent or a Grapevine order. They throw a {@link StripeApiException} if the
+ * payment's state does not allow the action. Thread-safe.
+ */
 public final class Ledger {
   /** Beyond this, the oldest payment is forgotten. */
   static final int PAYMENTS_MAX = 150_000;
@@ -35,7 +40,8 @@ public final class Ledger {
   /**
    * @param file null if the ledger is kept in memory only
    */
-  Ledger(LongSupplier clockMillis, WebhookEventSender events, Path file, int paymentsMax) throws IOException {
+  Ledger(LongSupplier clockMillis, WebhookEventSender events, Path file, int paymentsMax)
+      throws IOException {
     this.clockMillis = clockMillis;
     this.events = events;
     store = new PaymentStore(paymentsMax);
@@ -158,7 +164,10 @@ public final class Ledger {
   synchronized Payment capture(String id, Long pence) {
     Payment held = in(State.HELD, id);
     long captured = pence == null ? held.terms().pence() : pence;
-    require(captured <= held.terms().pence(), "amount_too_large", "The amount is more than the authorized amount.");
+    require(
+        captured <= held.terms().pence(),
+        "amount_too_large",
+        "The amount is more than the authorized amount.");
     return keep(held.ended(State.CAPTURED, captured), "payment_intent.succeeded");
   }
 
@@ -189,7 +198,12 @@ public final class Ledger {
 
   /** As {@link PaymentStore#page}. */
   synchronized List<Listed> list(
-      String account, PaymentStore.Kind kind, Payment only, String after, long sinceMillis, int size) {
+      String account,
+      PaymentStore.Kind kind,
+      Payment only,
+      String after,
+      long sinceMillis,
+      int size) {
     endOverdue();
     return store
         .page(account, kind, only, after, entry -> entry.atMillis() >= sinceMillis, size)

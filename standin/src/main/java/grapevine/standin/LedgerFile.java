@@ -3,8 +3,8 @@ package grapevine.standin;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,7 +18,11 @@ import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Persists the ledger across restarts: each change appends the whole payment as a line of JSON. The file survives a killed process, but is not synced, because no real money depends on it. Guarded by the ledger's lock. */
+/**
+ * Persists the ledger across restarts: each change appends the whole payment as a line of JSON. The
+ * file survives a killed process, but is not synced, because no real money depends on it. Guarded
+ * by the ledger's lock.
+ */
 final class LedgerFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerFile.class);
   private static final int SPARE_LINES = 1_000;

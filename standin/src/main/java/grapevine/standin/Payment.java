@@ -36,7 +36,10 @@ public record Payment(
     LAPSED
   }
 
-  /** The parameters that the Checkout Session was created with. {@code description} and {@code cancelUrl} may be null. */
+  /**
+   * The parameters that the Checkout Session was created with. {@code description} and {@code
+   * cancelUrl} may be null.
+   */
   public record Terms(
       long pence,
       String name,

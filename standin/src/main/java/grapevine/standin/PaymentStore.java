@@ -11,7 +11,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Stores the newest payments, with indexes that keep each API call fast. Guarded by the ledger's lock. */
+/**
+ * Stores the newest payments, with indexes that keep each API call fast. Guarded by the ledger's
+ * lock.
+ */
 final class PaymentStore {
   private static final Comparator<Entry> BY_TIME =
       Comparator.comparingLong(Entry::atMillis).thenComparing(Entry::id);

@@ -10,13 +10,17 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The handling that all calls to the simulated Stripe API share: API key, version, account, idempotency and injected faults. */
+/**
+ * The handling that all calls to the simulated Stripe API share: API key, version, account,
+ * idempotency and injected faults.
+ */
 final class StandInApi {
   private static final Logger LOG = LoggerFactory.getLogger(StandInApi.class);
   private static final StandInResponse ERROR =
       new StripeApiException(500, "api_error", null, "An unknown error occurred.").answer();
   private static final StandInResponse TOO_MANY =
-      StripeApiException.of(429, "rate_limit", "Too many requests hit the API too quickly.").answer();
+      StripeApiException.of(429, "rate_limit", "Too many requests hit the API too quickly.")
+          .answer();
 
   private final IdempotencyKeys keys = new IdempotencyKeys();
   private final String secretKey;
@@ -37,18 +41,19 @@ final class StandInApi {
     FormParameters form = exchange.form();
     exchange.requireKey(secretKey);
     if (!StripeJson.VERSION.equals(exchange.header("Stripe-Version"))) {
-      throw StripeApiException.invalid(null, "The stand-in knows only Stripe-Version " + StripeJson.VERSION + ".");
+      throw StripeApiException.invalid(
+          null, "The stand-in knows only Stripe-Version " + StripeJson.VERSION + ".");
     }
     StripeOperation.Match match = StripeOperation.of(exchange.method(), exchange.path());
     faults.arrived(match.call());
     String account = account(exchange);
     String key = match.call().writes() ? exchange.header("Idempotency-Key") : null;
     long now = endpoints.ledger().nowMillis();
-    StandInResponse stored = key == null ? null : keys.begin(account, key, digest(exchange, form), now);
+    StandInResponse stored =
+        key == null ? null : keys.begin(account, key, digest(exchange, form), now);
     if (stored == null) {
       begin(new Running(exchange, match, account, key, form, faults.take(match.call())));
-    } else if (!faults.runOrStall(
-        Fault.NONE, exchange.callerPort(), () -> exchange.send(stored))) {
+    } else if (!faults.runOrStall(Fault.NONE, exchange.callerPort(), () -> exchange.send(stored))) {
       exchange.send(TOO_MANY);
     }
   }
@@ -57,7 +62,12 @@ final class StandInApi {
    * @param key the idempotency key; null if there is none
    */
   private record Running(
-      Exchange exchange, StripeOperation.Match match, String account, String key, FormParameters form, Fault fault) {}
+      Exchange exchange,
+      StripeOperation.Match match,
+      String account,
+      String key,
+      FormParameters form,
+      Fault fault) {}
 
   private void begin(Running call) {
     if (call.fault() == Fault.TOO_MANY

@@ -82,7 +82,8 @@ public final class StandInMain implements Callable<Integer> {
       }
       String key = secret(keyFile, "--key-file", "sk_test_");
       String secret = secret(secretFile, "--webhook-secret-file", "whsec_");
-      StripeStandIn standIn = new StripeStandIn(port, key, secret, ledger, System::currentTimeMillis);
+      StripeStandIn standIn =
+          new StripeStandIn(port, key, secret, ledger, System::currentTimeMillis);
       standIn.events().sendOnly(types);
       standIn.events().sendTo(webhook);
       System.out.println("A stand-in for Stripe listens at " + standIn.url() + ". No money moves.");

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
-/** The faults to inject into calls to the simulated Stripe API. The checkout page is not affected. Thread-safe. */
+/**
+ * The faults to inject into calls to the simulated Stripe API. The checkout page is not affected.
+ * Thread-safe.
+ */
 public final class StripeFaults {
   private static final int WAITING_MAX = 1_000;
 
@@ -47,7 +50,9 @@ public final class StripeFaults {
 
   StripeFaults() {}
 
-  /** Several faults for one operation are injected in turn. A replayed response does not use one up. */
+  /**
+   * Several faults for one operation are injected in turn. A replayed response does not use one up.
+   */
   public synchronized void next(StripeOperation call, Fault fault) {
     Queue<Fault> queue = planned.computeIfAbsent(call, kind -> new ArrayDeque<>());
     requireRoom(queue.size());

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Renders payments as Stripe's JSON objects. {@code expand} contains paths such as {@code latest_charge.refunds}. An object that is not expanded appears only as an id, or is absent. */
+/**
+ * Renders payments as Stripe's JSON objects. {@code expand} contains paths such as {@code
+ * latest_charge.refunds}. An object that is not expanded appears only as an id, or is absent.
+ */
 final class StripeJson {
   static final String VERSION = "2025-12-15.clover";
   private static final int EMBEDDED_REFUNDS_MAX = 10;

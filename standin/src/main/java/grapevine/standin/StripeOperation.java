@@ -31,7 +31,8 @@ public enum StripeOperation {
         return new Match(call, match.groupCount() == 0 ? null : match.group(1));
       }
     }
-    throw StripeApiException.of(404, null, "Unrecognized request URL (" + method + ": " + path + ").");
+    throw StripeApiException.of(
+        404, null, "Unrecognized request URL (" + method + ": " + path + ").");
   }
 
   boolean writes() {

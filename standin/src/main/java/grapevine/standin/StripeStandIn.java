@@ -45,7 +45,8 @@ public final class StripeStandIn implements AutoCloseable {
   /**
    * @param file keeps the ledger across restarts; null if nothing does
    */
-  public StripeStandIn(int port, String key, String webhookSecret, Path file, LongSupplier clockMillis)
+  public StripeStandIn(
+      int port, String key, String webhookSecret, Path file, LongSupplier clockMillis)
       throws IOException {
     this.key = key;
     this.webhookSecret = webhookSecret;

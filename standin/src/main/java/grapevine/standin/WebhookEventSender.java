@@ -22,7 +22,11 @@ import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 
-/** Sends signed events to the webhook endpoint, and retries each event for three days. A restart loses the pending events. Their timestamps come from the real clock, because the receiver checks them. Thread-safe. */
+/**
+ * Sends signed events to the webhook endpoint, and retries each event for three days. A restart
+ * loses the pending events. Their timestamps come from the real clock, because the receiver checks
+ * them. Thread-safe.
+ */
 public final class WebhookEventSender {
   private static final MediaType JSON = MediaType.get("application/json; charset=utf-8");
   private static final int WAITING_MAX = 100_000;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Json;
 import grapevine.standin.Caller.Reply;
-import grapevine.standin.StripeFaults.Fault;
 import grapevine.standin.Payment.State;
+import grapevine.standin.StripeFaults.Fault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

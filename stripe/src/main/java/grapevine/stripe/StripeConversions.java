@@ -1,9 +1,9 @@
 package grapevine.stripe;
 
 import com.stripe.model.PaymentIntent;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Stage;
+import grapevine.ordering.payments.Refund;
 import java.util.Map;
 
 /** Converts Stripe's API objects into the types of Grapevine's payment ledger. */

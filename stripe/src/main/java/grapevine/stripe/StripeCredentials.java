@@ -7,7 +7,10 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The Stripe secret key, and the base URL that it is sent to. The key never appears in this class's output or exceptions. */
+/**
+ * The Stripe secret key, and the base URL that it is sent to. The key never appears in this class's
+ * output or exceptions.
+ */
 public final class StripeCredentials {
   private static final String FLAG = "--stripe-key-file";
 

@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Translates exceptions of the Stripe library into payment failures. The library's messages quote whole responses, and Stripe's error messages quote parts of the secret key. So the original exception is never rethrown, not even as a cause.
+ * Translates exceptions of the Stripe library into payment failures. The library's messages quote
+ * whole responses, and Stripe's error messages quote parts of the secret key. So the original
+ * exception is never rethrown, not even as a cause.
  */
 final class StripeErrors {
   private static final Pattern KEY = Pattern.compile("\\b[srp]k_[\\w*.]+");

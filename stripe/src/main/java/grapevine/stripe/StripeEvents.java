@@ -3,8 +3,8 @@ package grapevine.stripe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.security.SecretFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,7 +14,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /**
- * Verifies the signature of a Stripe webhook event, and reads only ids from the event. Events can be duplicated and reordered, so their amounts and statuses are never used. Thread-safe.
+ * Verifies the signature of a Stripe webhook event, and reads only ids from the event. Events can
+ * be duplicated and reordered, so their amounts and statuses are never used. Thread-safe.
  */
 public final class StripeEvents {
   /** Refuses every event. */
@@ -80,7 +81,8 @@ public final class StripeEvents {
       throw new Refused("The header Stripe-Signature is missing");
     }
     String text = new String(body, StandardCharsets.UTF_8);
-    if (secrets.stream().noneMatch(secret -> LazyStripeLibrary.accepts(text, signature, secret, nowMillis))) {
+    if (secrets.stream()
+        .noneMatch(secret -> LazyStripeLibrary.accepts(text, signature, secret, nowMillis))) {
       throw new Refused(
           "The signature is wrong, or older than five minutes. Check "
               + FLAG

@@ -23,11 +23,11 @@ import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionRetrieveParams;
 import com.stripe.service.V1Services;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Stage;
+import grapevine.ordering.payments.Refund;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,9 +37,10 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Takes payments through Stripe's hosted Checkout, by placing a hold on the card and capturing it later. In a marketplace, each call names the
- * restaurant's account (Connect's direct charges). Each method makes one call, unless the payment
- * is disputed or has more than ten refunds. The Stripe library's retries are turned off, because the outbox retries failed calls.
+ * Takes payments through Stripe's hosted Checkout, by placing a hold on the card and capturing it
+ * later. In a marketplace, each call names the restaurant's account (Connect's direct charges).
+ * Each method makes one call, unless the payment is disputed or has more than ten refunds. The
+ * Stripe library's retries are turned off, because the outbox retries failed calls.
  */
 public final class StripeProvider implements PaymentProvider {
   /** A try reads, settles, refunds and may read again. That fits in the outbox's minute. */
@@ -73,7 +74,8 @@ public final class StripeProvider implements PaymentProvider {
 
     this.access = access;
     stripe =
-        new StripeClient(new LiveStripeResponseGetter(new StripeHttpClient(access.url(), callMax))).v1();
+        new StripeClient(new LiveStripeResponseGetter(new StripeHttpClient(access.url(), callMax)))
+            .v1();
   }
 
   @Override
@@ -93,7 +95,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure {
+  public ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key)
+      throws Failure {
     String id = openOrHeld.checkoutId();
     RequestOptions options = write(checkout, key);
     if (openOrHeld.stage() == Stage.OPEN) {
@@ -109,7 +112,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key) throws Failure {
+  public ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key)
+      throws Failure {
     PaymentIntentCaptureParams capture =
         PaymentIntentCaptureParams.builder().setAmountToCapture(pence).addExpand(REFUNDS).build();
     return call(
@@ -140,8 +144,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after)
-      throws Failure {
+  public ProviderListPage list(
+      String account, ProviderListPage.Kind what, long sinceMillis, String after) throws Failure {
     RequestOptions options = in(account).build();
     long since = Math.max(0, sinceMillis / 1_000);
     return call(
@@ -164,7 +168,8 @@ public final class StripeProvider implements PaymentProvider {
     return extract(stripe.paymentIntents().list(page, options), intent -> line(intent, null, null));
   }
 
-  private ProviderListPage refunds(long since, String after, RequestOptions options) throws StripeException {
+  private ProviderListPage refunds(long since, String after, RequestOptions options)
+      throws StripeException {
     RefundListParams page =
         RefundListParams.builder()
             .setCreated(RefundListParams.Created.builder().setGte(since).build())
@@ -200,14 +205,21 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /** Null if the payment is not this cluster's. Payments of other programs may have no intent. */
-  private ProviderListPage.Line line(PaymentIntent intent, ProviderStatus.Refunded refund, String dispute) {
+  private ProviderListPage.Line line(
+      PaymentIntent intent, ProviderStatus.Refunded refund, String dispute) {
     Map<String, String> metadata = intent == null ? null : intent.getMetadata();
     String orderId = StripeConversions.value(metadata, MetadataKeys.ORDER);
-    if (orderId == null || !cluster.equals(StripeConversions.value(metadata, MetadataKeys.CLUSTER))) {
+    if (orderId == null
+        || !cluster.equals(StripeConversions.value(metadata, MetadataKeys.CLUSTER))) {
       return null;
     }
     return new ProviderListPage.Line(
-        orderId, intent.getId(), StripeConversions.stage(intent), StripeConversions.pence(intent), refund, dispute);
+        orderId,
+        intent.getId(),
+        StripeConversions.stage(intent),
+        StripeConversions.pence(intent),
+        refund,
+        dispute);
   }
 
   /** It has no {@code expires_at}: that would differ between two tries with the same key. */

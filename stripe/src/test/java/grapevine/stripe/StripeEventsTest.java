@@ -45,7 +45,8 @@ class StripeEventsTest {
   @Test
   void without_a_secret_every_event_is_refused() {
     assertThatThrownBy(
-            () -> StripeEvents.NONE.check(BODY, StripeSignature.header("whsec_new", BODY, NOW), NOW))
+            () ->
+                StripeEvents.NONE.check(BODY, StripeSignature.header("whsec_new", BODY, NOW), NOW))
         .isInstanceOf(Refused.class)
         .hasMessageContaining("--stripe-webhook-secret-file");
   }
@@ -65,9 +66,11 @@ class StripeEventsTest {
   void the_signature_is_checked_before_the_body_is_parsed() {
     byte[] broken = "{".getBytes(UTF_8);
 
-    assertThatThrownBy(() -> EVENTS.check(broken, StripeSignature.header("whsec_new", BODY, NOW), NOW))
+    assertThatThrownBy(
+            () -> EVENTS.check(broken, StripeSignature.header("whsec_new", BODY, NOW), NOW))
         .hasMessageContaining("signature is wrong");
-    assertThatThrownBy(() -> EVENTS.check(broken, StripeSignature.header("whsec_new", broken, NOW), NOW))
+    assertThatThrownBy(
+            () -> EVENTS.check(broken, StripeSignature.header("whsec_new", broken, NOW), NOW))
         .hasMessageContaining("not JSON");
   }
 
@@ -81,7 +84,8 @@ class StripeEventsTest {
   @Test
   void the_file_has_one_secret_a_line_and_nothing_else(@TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("secrets"), "\uFEFFwhsec_a\r\n\r\n whsec_b \r\n");
-    assertThat(StripeEvents.read(file).check(BODY, StripeSignature.header("whsec_b", BODY, NOW), NOW))
+    assertThat(
+            StripeEvents.read(file).check(BODY, StripeSignature.header("whsec_b", BODY, NOW), NOW))
         .isNotNull();
 
     Files.writeString(file, "sk_test_hidden");

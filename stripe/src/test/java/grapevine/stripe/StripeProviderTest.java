@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentProvider.Failure;
-import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
-import grapevine.standin.StripeOperation;
+import grapevine.ordering.payments.Refund;
 import grapevine.standin.Ledger;
+import grapevine.standin.Payment;
 import grapevine.standin.StripeFaults.Fault;
 import grapevine.standin.StripeFaults.Service;
-import grapevine.standin.Payment;
+import grapevine.standin.StripeOperation;
 import grapevine.standin.StripeStandIn;
 import java.io.IOException;
 import java.time.Duration;
@@ -75,7 +75,11 @@ class StripeProviderTest {
     assertThat(refunded.takenPence()).isEqualTo(2_000);
     assertThat(List.of(StripeOperation.values()))
         .filteredOn(call -> standIn.faults().count(call) > 0)
-        .containsExactly(StripeOperation.OPEN, StripeOperation.READ, StripeOperation.CAPTURE, StripeOperation.REFUND)
+        .containsExactly(
+            StripeOperation.OPEN,
+            StripeOperation.READ,
+            StripeOperation.CAPTURE,
+            StripeOperation.REFUND)
         .allMatch(call -> standIn.faults().count(call) == 1);
   }
 
@@ -285,8 +289,10 @@ class StripeProviderTest {
     ledger.pay("foreign");
 
     long since = NOW + 1_000;
-    ProviderListPage first = provider.list("acct_roma", ProviderListPage.Kind.PAYMENTS, since, null);
-    ProviderListPage second = provider.list("acct_roma", ProviderListPage.Kind.PAYMENTS, since, first.next());
+    ProviderListPage first =
+        provider.list("acct_roma", ProviderListPage.Kind.PAYMENTS, since, null);
+    ProviderListPage second =
+        provider.list("acct_roma", ProviderListPage.Kind.PAYMENTS, since, first.next());
 
     assertThat(first.lines())
         .extracting(ProviderListPage.Line::paymentId)

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import okio.ByteString;
 
 /**
- * A 2xx response: its raw body, its parsed body, and the front end that sent it. If the body is a file, {@code json} is missing.
+ * A 2xx response: its raw body, its parsed body, and the front end that sent it. If the body is a
+ * file, {@code json} is missing.
  */
 public record Answer(
     int status, JsonNode json, ByteString body, String frontEnd, boolean replayed) {

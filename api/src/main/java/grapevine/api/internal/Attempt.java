@@ -4,26 +4,24 @@ import java.time.Duration;
 
 /** The result of sending a call to one front end once. */
 sealed interface Attempt {
-  /**
- * An attempt that did not get a 2xx response.
- */
+  /** An attempt that did not get a 2xx response. */
   sealed interface Failed extends Attempt {
     Problem problem();
   }
 
-  /**
- * An attempt that got a 2xx response.
- */
+  /** An attempt that got a 2xx response. */
   record Answered(Answer answer) implements Attempt {}
 
   /**
- * The call was rejected permanently. Any other front end would reject it too, so it is not retried.
- */
+   * The call was rejected permanently. Any other front end would reject it too, so it is not
+   * retried.
+   */
   record Refused(Problem problem) implements Failed {}
 
   /**
- * The attempt is known to have changed nothing, so the call can be retried at a different front end.
- */
+   * The attempt is known to have changed nothing, so the call can be retried at a different front
+   * end.
+   */
   record NotApplied(Problem problem, Duration retryAfter) implements Failed {}
 
   /** The connection was lost during a write, which may or may not have been carried out. */

@@ -7,12 +7,13 @@ import java.util.function.Consumer;
 import okhttp3.HttpUrl;
 
 /**
- * The request that opens an event stream, together with the handler of its events. Reused for each reconnection, by one thread at a time.
+ * The request that opens an event stream, together with the handler of its events. Reused for each
+ * reconnection, by one thread at a time.
  */
 final class EventFeed {
   /**
- * Handles the events that carry data. If it throws an {@link IOException}, the stream reconnects.
- */
+   * Handles the events that carry data. If it throws an {@link IOException}, the stream reconnects.
+   */
   interface Reader {
     void accept(ServerEvent event) throws IOException;
   }

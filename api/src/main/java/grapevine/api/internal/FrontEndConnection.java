@@ -24,7 +24,8 @@ import okhttp3.Response;
 import okio.ByteString;
 
 /**
- * Sends one call to one front end and returns the result. It updates the session from every response, because error responses also carry a causal token.
+ * Sends one call to one front end and returns the result. It updates the session from every
+ * response, because error responses also carry a causal token.
  */
 final class FrontEndConnection {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -131,11 +132,13 @@ final class FrontEndConnection {
   }
 
   /**
-   * OkHttp sends a request again automatically when a connection that it has used before breaks. The
-   * first one may have been carried out, so only a success is certain.
+   * OkHttp sends a request again automatically when a connection that it has used before breaks.
+   * The first one may have been carried out, so only a success is certain.
    */
   private static Attempt afterLostSend(Attempt attempt) {
-    return attempt instanceof Attempt.Failed failed ? new Attempt.OutcomeUnknown(failed.problem()) : attempt;
+    return attempt instanceof Attempt.Failed failed
+        ? new Attempt.OutcomeUnknown(failed.problem())
+        : attempt;
   }
 
   /**
@@ -250,7 +253,9 @@ final class FrontEndConnection {
       return new Attempt.NotApplied(problem, retryAfter(response));
     }
     if (status >= 500) {
-      return call.writes() ? new Attempt.OutcomeUnknown(problem) : new Attempt.NotApplied(problem, null);
+      return call.writes()
+          ? new Attempt.OutcomeUnknown(problem)
+          : new Attempt.NotApplied(problem, null);
     }
     return new Attempt.Refused(problem);
   }

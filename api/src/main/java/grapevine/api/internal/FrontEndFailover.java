@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 import okhttp3.HttpUrl;
 
 /**
- * Sends a call to each known front end in turn until one responds. Every attempt of a write has the same idempotency key, so retries are safe. After a lost connection, only a success is conclusive: if the next front end rejects the write, the first may still have applied it. Thread-safe.
+ * Sends a call to each known front end in turn until one responds. Every attempt of a write has the
+ * same idempotency key, so retries are safe. After a lost connection, only a success is conclusive:
+ * if the next front end rejects the write, the first may still have applied it. Thread-safe.
  */
 public final class FrontEndFailover implements AutoCloseable {
   /** Means "not verbose"; compared by identity. */
@@ -30,9 +32,7 @@ public final class FrontEndFailover implements AutoCloseable {
 
   private volatile int preferred;
 
-  /**
- * Sleeps between two rounds of attempts. Tests replace it, so that they need not wait.
- */
+  /** Sleeps between two rounds of attempts. Tests replace it, so that they need not wait. */
   public interface Pause {
     /** Waits as long as it is told to. */
     Pause SLEEPING = duration -> TimeUnit.MILLISECONDS.sleep(duration.toMillis());
@@ -182,7 +182,8 @@ public final class FrontEndFailover implements AutoCloseable {
     if (!worthIt) {
       return false;
     }
-    notice.accept("Trying again." + (call.writes() ? " The request will not be applied twice." : ""));
+    notice.accept(
+        "Trying again." + (call.writes() ? " The request will not be applied twice." : ""));
     Duration wait = retryAfter == null ? Duration.ZERO : retryAfter;
     verbose.accept("waiting " + wait.toMillis() + " ms before the next round");
     try {
@@ -261,7 +262,10 @@ public final class FrontEndFailover implements AutoCloseable {
   private static RequestFailed failure(Problem last, Call call, boolean lost) {
     if (lost) {
       String detail =
-          "The request may have been applied. Last response: " + last.title() + ". " + last.detail();
+          "The request may have been applied. Last response: "
+              + last.title()
+              + ". "
+              + last.detail();
       Problem unknown =
           new Problem(
               last.status(),

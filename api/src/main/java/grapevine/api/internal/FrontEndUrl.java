@@ -2,9 +2,7 @@ package grapevine.api.internal;
 
 import okhttp3.HttpUrl;
 
-/**
- * Parses the URL of a front end.
- */
+/** Parses the URL of a front end. */
 public final class FrontEndUrl {
   public static final String EXAMPLE = "http://127.0.0.1:8080";
 

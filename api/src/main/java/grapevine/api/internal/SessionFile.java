@@ -18,7 +18,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Stores a {@link Session} in a file that only its owner can read. The file is always replaced as a whole. If two clients share the file, it keeps the causal tokens of both, so that each client still sees its own writes. Thread-safe.
+ * Stores a {@link Session} in a file that only its owner can read. The file is always replaced as a
+ * whole. If two clients share the file, it keeps the causal tokens of both, so that each client
+ * still sees its own writes. Thread-safe.
  */
 public final class SessionFile extends CurrentSession {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -160,7 +162,8 @@ public final class SessionFile extends CurrentSession {
 
   private StoredSessions unreadable(String reason, boolean warn) {
     if (warn) {
-      notice.accept("The session in " + path + " cannot be read (" + reason + "); starting a new session.");
+      notice.accept(
+          "The session in " + path + " cannot be read (" + reason + "); starting a new session.");
     }
     return StoredSessions.NONE;
   }

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The contents of a session file: at most one session for each cluster. The most recently used session comes first, because earlier releases read only that position.
+ * The contents of a session file: at most one session for each cluster. The most recently used
+ * session comes first, because earlier releases read only that position.
  */
 record StoredSessions(List<ClusterSession> all) {
   static final StoredSessions NONE = new StoredSessions(List.of());
@@ -18,9 +19,11 @@ record StoredSessions(List<ClusterSession> all) {
   private static final int CLUSTERS_MAX = 16;
 
   /**
- * The saved session for one cluster.
- * @param frontEnds the front ends that have accepted the session; empty if an earlier release saved it
- */
+   * The saved session for one cluster.
+   *
+   * @param frontEnds the front ends that have accepted the session; empty if an earlier release
+   *     saved it
+   */
   record ClusterSession(Session session, Set<String> frontEnds) {
     private boolean isAtAny(Set<String> asked) {
       return frontEnds.stream().anyMatch(asked::contains);

@@ -33,7 +33,8 @@ final class TraceLines {
     String before = timestamp(trace.path("before"));
     String after = timestamp(trace.path("after"));
     lines.add("  timestamp before " + before);
-    lines.add(before.equals(after) ? "  timestamp after  unchanged" : "  timestamp after  " + after);
+    lines.add(
+        before.equals(after) ? "  timestamp after  unchanged" : "  timestamp after  " + after);
     return lines;
   }
 

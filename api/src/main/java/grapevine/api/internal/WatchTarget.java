@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Consumer;
 
 /**
- * An order or a list to watch through {@code /v1/events}. The watcher receives the full state, first when subscribed and then after every change: an order, or a page with {@code items}. {@link #isCut} reports whether a page is truncated.
+ * An order or a list to watch through {@code /v1/events}. The watcher receives the full state,
+ * first when subscribed and then after every change: an order, or a page with {@code items}. {@link
+ * #isCut} reports whether a page is truncated.
+ *
  * @param name the value of the parameter {@code watch}
  * @param earlier the equivalent stream on a front end of an earlier release; null if there is none
  */
@@ -27,12 +30,14 @@ public record WatchTarget(String name, Call earlier, Consumer<JsonNode> watcher)
    * open orders instead, as a cluster of a lower feature level does.
    */
   public static WatchTarget later(String restaurantId, Consumer<JsonNode> watcher) {
-    return new WatchTarget("later:" + restaurantId, orders(restaurantId, watcher).earlier(), watcher);
+    return new WatchTarget(
+        "later:" + restaurantId, orders(restaurantId, watcher).earlier(), watcher);
   }
 
   /** The deliveries that nobody has claimed, the newest first. */
   public static WatchTarget offers(Consumer<JsonNode> watcher) {
-    return new WatchTarget("offers", Call.get("/v1/deliveries/events?mine=false&limit=100"), watcher);
+    return new WatchTarget(
+        "offers", Call.get("/v1/deliveries/events?mine=false&limit=100"), watcher);
   }
 
   /** The same near a postcode, the nearest first. */
@@ -47,7 +52,8 @@ public record WatchTarget(String name, Call earlier, Consumer<JsonNode> watcher)
 
   /** The courier's own deliveries. */
   public static WatchTarget claimed(Consumer<JsonNode> watcher) {
-    return new WatchTarget("claimed", Call.get("/v1/deliveries/events?mine=true&limit=100"), watcher);
+    return new WatchTarget(
+        "claimed", Call.get("/v1/deliveries/events?mine=true&limit=100"), watcher);
   }
 
   /** The first page of the account's inbox. */

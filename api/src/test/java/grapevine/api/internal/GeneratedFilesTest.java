@@ -7,9 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.common.fuzz.Fuzz;
 import org.junit.jupiter.api.Test;
 
-/**
- * The library tolerates any content in its session file and in traces.
- */
+/** The library tolerates any content in its session file and in traces. */
 class GeneratedFilesTest {
   private static final int ROUNDS = 2_000;
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -82,7 +82,8 @@ record Comparison(List<Row> rows) {
     return runs.stream().allMatch(Measurement::isValid);
   }
 
-  private static MedianAndRange spread(List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
+  private static MedianAndRange spread(
+      List<Measurement> runs, ToDoubleFunction<Measurement> figure) {
     return MedianAndRange.of(runs.stream().map(figure::applyAsDouble).toList());
   }
 

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A guest customer, with their latest token and their orders. Its text form is one line of space-separated fields, which {@code orders.lua} reads. */
+/**
+ * A guest customer, with their latest token and their orders. Its text form is one line of
+ * space-separated fields, which {@code orders.lua} reads.
+ */
 record Customer(String guest, String token, List<String> orders) {
   Customer {
     orders = List.copyOf(orders);

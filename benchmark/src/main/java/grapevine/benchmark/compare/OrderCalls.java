@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Sends the setup calls before the load starts: one at a time for each customer, each with the customer's latest token. */
+/**
+ * Sends the setup calls before the load starts: one at a time for each customer, each with the
+ * customer's latest token.
+ */
 final class OrderCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int UNAVAILABLE = 503;

@@ -19,7 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A cluster in a data directory, run by the scripts of one git clone. Closing this object, or exiting this program, stops the processes that it started and deletes the directory if it is temporary. Thread-safe. */
+/**
+ * A cluster in a data directory, run by the scripts of one git clone. Closing this object, or
+ * exiting this program, stops the processes that it started and deletes the directory if it is
+ * temporary. Thread-safe.
+ */
 final class Cluster implements AutoCloseable {
   static final Path PROJECT = Path.of(System.getProperty("grapevine.project", "."));
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
@@ -149,7 +153,8 @@ final class Cluster implements AutoCloseable {
     return ClusterKey.read(data.resolve("cluster.key"));
   }
 
-  private void writeBackup(SyntheticCountry country, Path database, Path backup) throws IOException {
+  private void writeBackup(SyntheticCountry country, Path database, Path backup)
+      throws IOException {
     Path jar = clone.resolve("replica/target/grapevine-replica.jar");
     Path source = PROJECT.resolve("benchmark/evening/WriteBackup.java");
     Process writer =

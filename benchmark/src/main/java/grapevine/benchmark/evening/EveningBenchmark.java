@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
-/** Simulates a busy evening on a running cluster: opens the event streams, places orders at each rate in turn, and checks the results. */
+/**
+ * Simulates a busy evening on a running cluster: opens the event streams, places orders at each
+ * rate in turn, and checks the results.
+ */
 final class EveningBenchmark {
   private static final int OPENING_AT_ONCE = 32;
   private static final long OPENING_MILLIS_MAX = 300_000;
@@ -55,12 +58,15 @@ final class EveningBenchmark {
   record Streams(
       boolean wholePages, int wanted, long open, double seconds, Map<String, Integer> refusals) {}
 
-  EveningBenchmark(SelectorLoop loop, SyntheticCountry country, Cluster cluster) throws IOException {
+  EveningBenchmark(SelectorLoop loop, SyntheticCountry country, Cluster cluster)
+      throws IOException {
     this.loop = loop;
     this.country = country;
     processes = cluster.processes();
     calls = new RetryingCalls(loop, why -> statistics.refused(why));
-    subscribers = new StreamSubscribers(loop, cluster.frontEnds(), cluster.key(), why -> statistics.refused(why));
+    subscribers =
+        new StreamSubscribers(
+            loop, cluster.frontEnds(), cluster.key(), why -> statistics.refused(why));
   }
 
   /** From now on, every second order is paid online, and all are told to webhooks. */
@@ -73,7 +79,10 @@ final class EveningBenchmark {
   void uploadPhotos(int count) throws IOException {
     photos =
         new PhotoUploads(
-            count, new SyntheticPhotos(SyntheticPhotos.SCENES), country.restaurants, subscribers::of);
+            count,
+            new SyntheticPhotos(SyntheticPhotos.SCENES),
+            country.restaurants,
+            subscribers::of);
   }
 
   boolean hasPayments() {
@@ -97,7 +106,9 @@ final class EveningBenchmark {
     List<EventStreamClient> all = subscribers.standing;
     for (int i = 0; i < followers; i++) {
       String order = OrderHistoryGenerator.openOrder(i);
-      all.add(subscribers.follower(subscribers.customerOf(order), SyntheticCountry.orderId(order), idle));
+      all.add(
+          subscribers.follower(
+              subscribers.customerOf(order), SyntheticCountry.orderId(order), idle));
     }
     long began = System.nanoTime();
     LongSupplier millisLeft = () -> OPENING_MILLIS_MAX - (System.nanoTime() - began) / 1_000_000;
@@ -135,7 +146,8 @@ final class EveningBenchmark {
     long millis = 1000L * seconds;
     long began = System.nanoTime();
     // As many as the rate says, so that the time for each does not depend on luck.
-    random.longs(
+    random
+        .longs(
             Math.max(1, Math.round(rate * seconds)),
             began,
             began + TimeUnit.SECONDS.toNanos(seconds))
@@ -221,7 +233,8 @@ final class EveningBenchmark {
     statistics.late.recordSince(dueNanos);
     Meal meal = country.meal(random);
     boolean isOnline = hasPayments() && orders.size() % 2 == 0;
-    OrderLifecycle order = new OrderLifecycle(this, statistics, run + orders.size(), meal, last, isOnline);
+    OrderLifecycle order =
+        new OrderLifecycle(this, statistics, run + orders.size(), meal, last, isOnline);
     orders.put(order.id, order);
     order.begin(meal);
   }
@@ -237,7 +250,8 @@ final class EveningBenchmark {
 
   private void drain() throws IOException {
     loop.runFor(LAST_NEWS_MILLIS);
-    loop.runUntil(() -> statistics.running == 0 && statistics.webhooksAwaited == 0, DRAIN_MILLIS_MAX);
+    loop.runUntil(
+        () -> statistics.running == 0 && statistics.webhooksAwaited == 0, DRAIN_MILLIS_MAX);
     orders.values().forEach(order -> order.giveUp("still under way after a minute"));
     loop.runFor(LAST_NEWS_MILLIS);
   }

@@ -223,8 +223,8 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  private List<StepResult> stepsDuring(RetentionRun retention, EveningBenchmark evening, Report report)
-      throws IOException {
+  private List<StepResult> stepsDuring(
+      RetentionRun retention, EveningBenchmark evening, Report report) throws IOException {
     retention.readSamples();
     List<StepResult> steps = warmUp(evening, options.rates, report);
     retention.begin();

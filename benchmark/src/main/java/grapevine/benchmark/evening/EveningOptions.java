@@ -39,7 +39,10 @@ final class EveningOptions {
       description = "Seconds before the first step. Default: ${DEFAULT-VALUE}")
   int warmUpSeconds = 180;
 
-  @Option(names = "--warm-up-rate", paramLabel = "N", description = "Orders a second during the warm-up. Default: the first rate")
+  @Option(
+      names = "--warm-up-rate",
+      paramLabel = "N",
+      description = "Orders a second during the warm-up. Default: the first rate")
   Double warmUpRate;
 
   @Option(
@@ -56,7 +59,9 @@ final class EveningOptions {
       description = "The rates for the run with payments. Default: those of --rates")
   List<Double> paymentsRates;
 
-  @Option(names = "--payments-only", description = "Like --payments, but skip the run without payments.")
+  @Option(
+      names = "--payments-only",
+      description = "Like --payments, but skip the run without payments.")
   boolean hasOnlyPayments;
 
   @Option(
@@ -146,7 +151,8 @@ final class EveningOptions {
   boolean isJson;
 
   DataSetSizes sizes() {
-    return new DataSetSizes(towns, restaurants, couriers, history, open, hasRetention ? true : null);
+    return new DataSetSizes(
+        towns, restaurants, couriers, history, open, hasRetention ? true : null);
   }
 
   boolean measuresPayments() {

@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
-/** One event stream, and the order lists that it updates. When the stream is rejected or lost, it reconnects to the next front end with Last-Event-ID. It first waits for Retry-After plus a random, growing backoff. */
+/**
+ * One event stream, and the order lists that it updates. When the stream is rejected or lost, it
+ * reconnects to the next front end with Last-Event-ID. It first waits for Retry-After plus a
+ * random, growing backoff.
+ */
 final class EventStreamClient implements SelectorLoop.Reader, EventParser.Listener {
   private static final long PAUSE_MILLIS_FIRST = 2_000;
   private static final int DOUBLINGS_MAX = 3;
@@ -32,7 +36,11 @@ final class EventStreamClient implements SelectorLoop.Reader, EventParser.Listen
   private boolean isClosed;
 
   EventStreamClient(
-      SelectorLoop loop, UserDevice client, String path, List<LiveOrderList> screens, Consumer<String> onRefusal) {
+      SelectorLoop loop,
+      UserDevice client,
+      String path,
+      List<LiveOrderList> screens,
+      Consumer<String> onRefusal) {
     this.loop = loop;
     this.client = client;
     this.path = path;

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tracks the webhooks expected for one order: the restaurant must receive one for each acknowledged step. */
+/**
+ * Tracks the webhooks expected for one order: the restaurant must receive one for each acknowledged
+ * step.
+ */
 final class ExpectedWebhooks {
   private final StepStatistics statistics;
   private final Map<OrderStep, Long> sentNanos = new EnumMap<>(OrderStep.class);

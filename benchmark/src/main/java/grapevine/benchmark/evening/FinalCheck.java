@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Compares every live order list with the result of a GET request, and reads back every acknowledged order. Events may arrive late, so differences are checked again for a while. */
+/**
+ * Compares every live order list with the result of a GET request, and reads back every
+ * acknowledged order. Events may arrive late, so differences are checked again for a while.
+ */
 final class FinalCheck {
   private static final int AT_ONCE = 16;
   private static final long SETTLE_MILLIS = 2_000;

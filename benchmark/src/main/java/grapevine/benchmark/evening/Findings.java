@@ -5,7 +5,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The results of a benchmark run's checks: a count for each outcome, and examples of the failures. */
+/**
+ * The results of a benchmark run's checks: a count for each outcome, and examples of the failures.
+ */
 final class Findings {
   private static final int EXAMPLES_MAX = 5;
 

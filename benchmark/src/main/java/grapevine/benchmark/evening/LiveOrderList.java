@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A list of orders that a client builds from stream events. It detects when an order goes back to an earlier state. */
+/**
+ * A list of orders that a client builds from stream events. It detects when an order goes back to
+ * an earlier state.
+ */
 final class LiveOrderList {
   /** An order that comes back wrongly does so soon. */
   private static final int DEPARTED_MAX = 64;

@@ -10,21 +10,21 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.Position;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -38,7 +38,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Generates the operations that precede the benchmark: accounts, restaurants, finished orders and orders that stay open. {@code benchmark/evening/WriteBackup.java} reads them. Through HTTP, hashing the passwords alone would take minutes, and a million orders would take an hour. */
+/**
+ * Generates the operations that precede the benchmark: accounts, restaurants, finished orders and
+ * orders that stay open. {@code benchmark/evening/WriteBackup.java} reads them. Through HTTP,
+ * hashing the passwords alone would take minutes, and a million orders would take an hour.
+ */
 final class OrderHistoryGenerator {
   static final int HISTORY_DAYS = 90;
 
@@ -127,12 +131,18 @@ final class OrderHistoryGenerator {
   private void open(Restaurant restaurant, long atMillis) throws IOException {
     String id = restaurant.id();
     signUp(restaurant.owner(), atMillis);
-    List<DeliveryTerms.Band> bands = List.of(new DeliveryTerms.Band(0, SyntheticCountry.DELIVERY_FEE_PENCE));
+    List<DeliveryTerms.Band> bands =
+        List.of(new DeliveryTerms.Band(0, SyntheticCountry.DELIVERY_FEE_PENCE));
     write(SyntheticCountry.hash(id + "owner"), new SetRestaurantOwner(id, restaurant.owner().id()));
-    write(SyntheticCountry.hash(id), new RestaurantEdit.SetProfile(id, restaurant.profile(), atMillis));
-    write(SyntheticCountry.hash(id + "menu"), new RestaurantEdit.SetMenu(id, restaurant.menu(), atMillis));
     write(
-        SyntheticCountry.hash(id + "hours"), new RestaurantEdit.SetHours(id, OpeningHours.always(), atMillis));
+        SyntheticCountry.hash(id),
+        new RestaurantEdit.SetProfile(id, restaurant.profile(), atMillis));
+    write(
+        SyntheticCountry.hash(id + "menu"),
+        new RestaurantEdit.SetMenu(id, restaurant.menu(), atMillis));
+    write(
+        SyntheticCountry.hash(id + "hours"),
+        new RestaurantEdit.SetHours(id, OpeningHours.always(), atMillis));
     write(SyntheticCountry.hash(id + "terms"), new RestaurantEdit.SetTerms(id, 0, bands, atMillis));
   }
 

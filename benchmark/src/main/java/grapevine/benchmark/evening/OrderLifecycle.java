@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.evening.RetryingCalls.Answer;
 import grapevine.benchmark.evening.SyntheticCountry.Meal;
 import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
+import grapevine.benchmark.load.LatencyHistogram;
 import grapevine.common.Json;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.DeliverTo;
@@ -14,12 +15,15 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import grapevine.benchmark.load.LatencyHistogram;
 
 /**
- * Takes one order from browsing to delivery. The kitchen accepts the order only after its event stream has shown it. Each step carries the token of the previous step, as if the users had shared it.
+ * Takes one order from browsing to delivery. The kitchen accepts the order only after its event
+ * stream has shown it. Each step carries the token of the previous step, as if the users had shared
+ * it.
  *
- * <p>A customer who pays online behaves like the web page: waits for the payment URL on the stream, closes the stream, pays, returns, and asks for the result. The kitchen's latency then counts from the payment.
+ * <p>A customer who pays online behaves like the web page: waits for the payment URL on the stream,
+ * closes the stream, pays, returns, and asks for the result. The kitchen's latency then counts from
+ * the payment.
  */
 final class OrderLifecycle implements LiveOrderList.Listener {
   static final DeliverTo DOOR = new DeliverTo("A. Customer", "1 High Street", null, "07700900123");
@@ -56,7 +60,13 @@ final class OrderLifecycle implements LiveOrderList.Listener {
    * @param name unique among all runs in this data directory
    * @param last the step after which the order is left alone
    */
-  OrderLifecycle(EveningBenchmark evening, StepStatistics statistics, String name, Meal meal, OrderStep last, boolean isOnline) {
+  OrderLifecycle(
+      EveningBenchmark evening,
+      StepStatistics statistics,
+      String name,
+      Meal meal,
+      OrderStep last,
+      boolean isOnline) {
     this.isOnline = isOnline;
     restaurant = meal.restaurant();
     expectedWebhooks = new ExpectedWebhooks(statistics);

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** The external services of a benchmark run with online payments (the Stripe stand-in and the webhook receiver), and the checks of what they receive. */
+/**
+ * The external services of a benchmark run with online payments (the Stripe stand-in and the
+ * webhook receiver), and the checks of what they receive.
+ */
 final class PaymentHarness {
   private static final long POLL_MILLIS = 100;
   private static final long SETTLE_MILLIS = 2_000;
@@ -25,7 +28,10 @@ final class PaymentHarness {
    * @param orders those of the evening, as it places them
    */
   PaymentHarness(
-      EveningBenchmark evening, Map<String, OrderLifecycle> orders, StandInProcess standIn, WebhookReceiver receiver) {
+      EveningBenchmark evening,
+      Map<String, OrderLifecycle> orders,
+      StandInProcess standIn,
+      WebhookReceiver receiver) {
     this.evening = evening;
     this.orders = orders;
     this.standIn = standIn;

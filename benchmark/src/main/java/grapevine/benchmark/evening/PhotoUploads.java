@@ -6,6 +6,7 @@ import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.http.SelectorLoop;
 import grapevine.benchmark.load.Latency;
+import grapevine.benchmark.load.LatencyHistogram;
 import java.io.IOException;
 import java.net.Proxy;
 import java.time.Duration;
@@ -24,9 +25,12 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import grapevine.benchmark.load.LatencyHistogram;
 
-/** Simulates owners who upload photos as the kitchen page does: each uploads 20 in sequence, and assigns them to dishes. Their start times are spread over a load step. Each owner has a thread, because the {@link SelectorLoop} sends only requests that fit into a socket's buffer. */
+/**
+ * Simulates owners who upload photos as the kitchen page does: each uploads 20 in sequence, and
+ * assigns them to dishes. Their start times are spread over a load step. Each owner has a thread,
+ * because the {@link SelectorLoop} sends only requests that fit into a socket's buffer.
+ */
 final class PhotoUploads {
   private static final int PHOTOS_PER_OWNER = 20;
   private static final int OWNERS_AT_ONCE = 8;

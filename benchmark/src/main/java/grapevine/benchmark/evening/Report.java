@@ -20,7 +20,8 @@ record Report(PrintStream out) {
   /**
    * @param startSeconds null if the cluster ran already
    */
-  void opened(Path clone, DataSetSizes sizes, Double startSeconds, EveningBenchmark.Streams streams) {
+  void opened(
+      Path clone, DataSetSizes sizes, Double startSeconds, EveningBenchmark.Streams streams) {
     line("%s, with %s", clone, sizes.asOptions());
     if (startSeconds != null) {
       line("All processes were ready %.1f s after their start.", startSeconds);
@@ -56,7 +57,8 @@ record Report(PrintStream out) {
         NumberFormatter.perSecond(step.rate()),
         NumberFormatter.count(step.orders()),
         NumberFormatter.count(step.orders() - step.delivered()),
-        NumberFormatter.count(step.refusals().values().stream().mapToLong(Integer::longValue).sum()),
+        NumberFormatter.count(
+            step.refusals().values().stream().mapToLong(Integer::longValue).sum()),
         times(step.calls()),
         times(step.kitchensSee()),
         times(step.couriersSee()),
@@ -159,7 +161,9 @@ record Report(PrintStream out) {
   private static String times(Latency latency) {
     return latency.count() == 0
         ? "-"
-        : NumberFormatter.millis(latency.p50Micros()) + "/" + NumberFormatter.millis(latency.p99Micros());
+        : NumberFormatter.millis(latency.p50Micros())
+            + "/"
+            + NumberFormatter.millis(latency.p99Micros());
   }
 
   private void line(String format, Object... values) {

@@ -1,15 +1,15 @@
 package grapevine.benchmark.evening;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.benchmark.evening.Findings.Outcome;
 import grapevine.benchmark.evening.RetryingCalls.Answer;
 import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
-import grapevine.benchmark.evening.Findings.Outcome;
 import grapevine.benchmark.report.NumberFormatter;
 import grapevine.common.Json;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.DeliverTo;
-import grapevine.ordering.BusinessDay;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,12 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Enables data retention, waits for the resulting erasure, and compares samples of the old orders before and after it. */
+/**
+ * Enables data retention, waits for the resulting erasure, and compares samples of the old orders
+ * before and after it.
+ */
 final class RetentionRun {
   static final int MONTHS = 13;
 
   /** The credential of the cluster opens no orders. */
-  static final SyntheticCountry.Account OPERATOR = SyntheticCountry.Account.named("operator0", Role.OPERATOR);
+  static final SyntheticCountry.Account OPERATOR =
+      SyntheticCountry.Account.named("operator0", Role.OPERATOR);
 
   private static final int ORDERS_SAMPLED = 200;
   private static final int RESTAURANTS_SAMPLED = 10;
@@ -78,7 +82,11 @@ final class RetentionRun {
   }
 
   String progress() {
-    return "retention is " + stage + ", and " + NumberFormatter.count(erased) + " orders are erased";
+    return "retention is "
+        + stage
+        + ", and "
+        + NumberFormatter.count(erased)
+        + " orders are erased";
   }
 
   /** Adds what it finds to the evening's findings. */
@@ -142,7 +150,9 @@ final class RetentionRun {
     long last = country.sizes.history() - 1L;
     for (int i = 0; i < ORDERS_SAMPLED; i++) {
       String path =
-          "/v1/orders/" + SyntheticCountry.orderId(OrderHistoryGenerator.finishedOrder(last * i / (ORDERS_SAMPLED - 1)));
+          "/v1/orders/"
+              + SyntheticCountry.orderId(
+                  OrderHistoryGenerator.finishedOrder(last * i / (ORDERS_SAMPLED - 1)));
       orders.put(path, await(path, then -> evening.calls.get(operator, path, then)));
     }
     return orders;
@@ -161,7 +171,10 @@ final class RetentionRun {
   private String daysOfHistory() {
     JsonNode first = ordersBefore.values().iterator().next();
     BusinessDay from = BusinessDay.at(Rfc3339.toMillis(first.path("placedAt").asText()));
-    return "?from=" + from.date() + "&to=" + from.plus(OrderHistoryGenerator.HISTORY_DAYS + 1).date();
+    return "?from="
+        + from.date()
+        + "&to="
+        + from.plus(OrderHistoryGenerator.HISTORY_DAYS + 1).date();
   }
 
   private JsonNode await(String path, Consumer<Consumer<Answer>> call) throws IOException {

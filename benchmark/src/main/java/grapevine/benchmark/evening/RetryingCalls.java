@@ -17,7 +17,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Sends requests over keep-alive connections. Like the client library, it retries a request that was temporarily rejected or got no response. The retry uses the same idempotency key and the next front end, and respects Retry-After. */
+/**
+ * Sends requests over keep-alive connections. Like the client library, it retries a request that
+ * was temporarily rejected or got no response. The retry uses the same idempotency key and the next
+ * front end, and respects Retry-After.
+ */
 final class RetryingCalls {
   private static final long CALL_MILLIS_MAX = 30_000;
   private static final long TRY_MILLIS_MAX = 10_000;
@@ -71,7 +75,12 @@ final class RetryingCalls {
 
   /** The body is JSON in ASCII. */
   void post(
-      UserDevice client, String path, String token, String key, String body, Consumer<Answer> then) {
+      UserDevice client,
+      String path,
+      String token,
+      String key,
+      String body,
+      Consumer<Answer> then) {
     String head = client.head("POST", path, token) + "Idempotency-Key: " + key + "\r\n";
     begin(client, withBody(head, "application/json", body), then);
   }

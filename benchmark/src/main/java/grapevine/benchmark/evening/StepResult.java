@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The measurements at one order rate. The latency of each stream event counts from when the request that caused it was sent.
+ * The measurements at one order rate. The latency of each stream event counts from when the request
+ * that caused it was sent.
  *
  * @param streamsOpen how many of the streams that stay all evening were open at the end
  * @param failures why orders were not delivered

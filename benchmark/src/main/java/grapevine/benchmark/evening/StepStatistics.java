@@ -1,8 +1,8 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.load.LatencyHistogram;
 import java.util.Map;
 import java.util.TreeMap;
-import grapevine.benchmark.load.LatencyHistogram;
 
 /** Counts the outcomes and records the latencies of the orders in one load step. */
 final class StepStatistics {

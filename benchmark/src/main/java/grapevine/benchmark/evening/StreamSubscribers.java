@@ -1,9 +1,9 @@
 package grapevine.benchmark.evening;
 
+import grapevine.benchmark.evening.LiveOrderList.Watch;
 import grapevine.benchmark.evening.SyntheticCountry.Account;
 import grapevine.benchmark.evening.SyntheticCountry.Courier;
 import grapevine.benchmark.evening.SyntheticCountry.Restaurant;
-import grapevine.benchmark.evening.LiveOrderList.Watch;
 import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.http.SelectorLoop;
 import grapevine.common.security.ClusterKey;
@@ -20,7 +20,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The simulated users of the benchmark, with their devices and event streams. For a release without {@code /v1/events}, they open streams of whole lists, as that release's web pages do: two per courier, with no area filter. */
+/**
+ * The simulated users of the benchmark, with their devices and event streams. For a release without
+ * {@code /v1/events}, they open streams of whole lists, as that release's web pages do: two per
+ * courier, with no area filter.
+ */
 final class StreamSubscribers {
   private static final int OFFERS_MAX = 50;
   private static final int LIST_MAX = 1_000;
@@ -38,7 +42,11 @@ final class StreamSubscribers {
   private final Random random = new Random(1);
   private boolean hasWholePages;
 
-  StreamSubscribers(SelectorLoop loop, List<FrontEndAddress> frontEnds, ClusterKey key, Consumer<String> onRefusal) {
+  StreamSubscribers(
+      SelectorLoop loop,
+      List<FrontEndAddress> frontEnds,
+      ClusterKey key,
+      Consumer<String> onRefusal) {
     this.loop = loop;
     this.frontEnds = frontEnds;
     this.onRefusal = onRefusal;
@@ -122,7 +130,8 @@ final class StreamSubscribers {
     return new UserDevice(identity, frontEnds, random.nextInt(frontEnds.size()));
   }
 
-  private static LiveOrderList list(String name, String pathToLimit, LiveOrderList.Listener listener) {
+  private static LiveOrderList list(
+      String name, String pathToLimit, LiveOrderList.Listener listener) {
     return new LiveOrderList(new Watch(name, pathToLimit + Query.MAX_LIMIT, LIST_MAX), listener);
   }
 
@@ -136,7 +145,8 @@ final class StreamSubscribers {
 
   private EventStreamClient pages(
       UserDevice client, String path, String query, int limit, LiveOrderList.Listener listener) {
-    LiveOrderList screen = new LiveOrderList(new Watch(null, path + query + limit, limit), listener);
+    LiveOrderList screen =
+        new LiveOrderList(new Watch(null, path + query + limit, limit), listener);
     return new EventStreamClient(
         loop, client, path + "/events" + query + limit, List.of(screen), onRefusal);
   }

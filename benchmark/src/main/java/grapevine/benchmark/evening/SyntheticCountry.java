@@ -6,8 +6,8 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Generates the towns, restaurants and users of the benchmark. The same sizes always produce the same data. */
+/**
+ * Generates the towns, restaurants and users of the benchmark. The same sizes always produce the
+ * same data.
+ */
 final class SyntheticCountry {
   static final int TOWNS_MAX = 40;
   static final long DELIVERY_FEE_PENCE = 199;
@@ -82,7 +85,8 @@ final class SyntheticCountry {
     int ofTown = (sizes.couriers() - 1 - town.number()) / sizes.towns() + 1;
     Courier courier = couriers.get(town.number() + sizes.towns() * random.nextInt(ofTown));
     List<QuotedLine> lines =
-        random.ints(0, restaurant.menu().size())
+        random
+            .ints(0, restaurant.menu().size())
             .distinct()
             .limit(1 + random.nextInt(5))
             .mapToObj(restaurant.menu()::get)
@@ -154,7 +158,15 @@ final class SyntheticCountry {
           new MenuDish(
               DerivedIds.dishId(hash("dish" + number + "/" + i)),
               new DishDetails(
-                  "Mains", SyntheticCity.dish(random), pence, List.of(), allergens, true, null, null, null)));
+                  "Mains",
+                  SyntheticCity.dish(random),
+                  pence,
+                  List.of(),
+                  allergens,
+                  true,
+                  null,
+                  null,
+                  null)));
     }
     Account owner = Account.named("owner" + number, Role.RESTAURANT);
     return new Restaurant(number, DerivedIds.restaurantId(hash), town, owner, profile, menu);

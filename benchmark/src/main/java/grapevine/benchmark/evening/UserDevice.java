@@ -3,7 +3,10 @@ package grapevine.benchmark.evening;
 import grapevine.benchmark.http.FrontEndAddress;
 import java.util.List;
 
-/** One user's device: the user's identity, and the front end that the device uses until a request to it fails. */
+/**
+ * One user's device: the user's identity, and the front end that the device uses until a request to
+ * it fails.
+ */
 final class UserDevice {
   private final String identity;
   private final List<FrontEndAddress> frontEnds;

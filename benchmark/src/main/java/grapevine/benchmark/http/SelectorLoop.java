@@ -14,7 +14,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Runs timers and reads all connections, on the thread that created it. Both happen under this object's lock, so a different thread that holds the lock may send requests without waking the loop. */
+/**
+ * Runs timers and reads all connections, on the thread that created it. Both happen under this
+ * object's lock, so a different thread that holds the lock may send requests without waking the
+ * loop.
+ */
 public final class SelectorLoop implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final long WAIT_MILLIS_MAX = 50;

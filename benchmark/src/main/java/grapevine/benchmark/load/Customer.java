@@ -2,7 +2,10 @@ package grapevine.benchmark.load;
 
 import grapevine.benchmark.http.HttpAnswer;
 
-/** The state that a simulated client keeps between requests: its guest identity, its token and its newest order. The arrays must not be modified. */
+/**
+ * The state that a simulated client keeps between requests: its guest identity, its token and its
+ * newest order. The arrays must not be modified.
+ */
 final class Customer {
   private static final int BAD_REQUEST = 400;
 

@@ -3,7 +3,10 @@ package grapevine.benchmark.load;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Measures the load generator's own CPU time per request, after the warm-up. That time is not available to a cluster on the same machine. */
+/**
+ * Measures the load generator's own CPU time per request, after the warm-up. That time is not
+ * available to a cluster on the same machine.
+ */
 final class GeneratorCpuTime {
   private static final OperatingSystemMXBean PROCESS =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

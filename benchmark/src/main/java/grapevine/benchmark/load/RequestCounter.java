@@ -55,9 +55,7 @@ final class RequestCounter {
     }
     String name = refusals.size() < REFUSAL_KINDS_MAX ? code : OTHER;
     return refusals.computeIfAbsent(
-        status + name,
-        key ->
-            new Refusals(status, name, new LatencyHistogram(digits)));
+        status + name, key -> new Refusals(status, name, new LatencyHistogram(digits)));
   }
 
   /** Counts a 2xx answer that arrived in the measured time. */

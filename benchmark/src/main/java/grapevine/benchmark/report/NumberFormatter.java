@@ -2,7 +2,10 @@ package grapevine.benchmark.report;
 
 import java.util.Locale;
 
-/** Formats numbers with three significant digits, because the measurements are no more precise than that. */
+/**
+ * Formats numbers with three significant digits, because the measurements are no more precise than
+ * that.
+ */
 public final class NumberFormatter {
   private static final double MICROS_A_MILLI = 1_000;
 

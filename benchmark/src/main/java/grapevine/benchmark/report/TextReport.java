@@ -39,7 +39,9 @@ public final class TextReport {
     run.steps().forEach(step -> lines.addAll(notes(step)));
     if (run.peakPerSecond() != null) {
       lines.add(
-          "peak: " + NumberFormatter.perSecond(run.peakPerSecond()) + " successful answers per second");
+          "peak: "
+              + NumberFormatter.perSecond(run.peakPerSecond())
+              + " successful answers per second");
     }
     return lines;
   }

@@ -2,7 +2,10 @@ package grapevine.benchmark.tier;
 
 import java.util.Optional;
 
-/** Stores the orders of an {@link BaselineOrderService}. Calls block; all worker threads call it at once. */
+/**
+ * Stores the orders of an {@link BaselineOrderService}. Calls block; all worker threads call it at
+ * once.
+ */
 interface OrderStore extends AutoCloseable {
   /**
    * Stores a new order and returns its id once at least two of three copies have it on disk.

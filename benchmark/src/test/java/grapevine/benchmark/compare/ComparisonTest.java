@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class ComparisonTest {
   @Test
   void the_median_of_an_even_number_lies_between_the_middle_two() {
-    assertThat(MedianAndRange.of(List.of(4.0, 1.0, 2.0, 9.0))).isEqualTo(new MedianAndRange(3, 1, 9));
+    assertThat(MedianAndRange.of(List.of(4.0, 1.0, 2.0, 9.0)))
+        .isEqualTo(new MedianAndRange(3, 1, 9));
     assertThat(MedianAndRange.of(List.of(7.0, 1.0, 2.0))).isEqualTo(new MedianAndRange(2, 1, 7));
   }
 

@@ -31,7 +31,8 @@ class FailOverTest {
   @Test
   void a_call_is_repeated_at_the_next_front_end_with_the_same_key() throws IOException {
     FrontEndAddress first = frontEnd("Idempotency-Key", 504, "{\"code\":\"OUTCOME_UNKNOWN\"}");
-    UserDevice client = new UserDevice("A: b", List.of(first, frontEnd("Idempotency-Key", 201, "{}")), 0);
+    UserDevice client =
+        new UserDevice("A: b", List.of(first, frontEnd("Idempotency-Key", 201, "{}")), 0);
     List<Answer> answers = new ArrayList<>();
     try (SelectorLoop loop = new SelectorLoop()) {
       new RetryingCalls(loop, refusals::add).post(client, "/", null, "key", "{}", answers::add);
@@ -49,7 +50,8 @@ class FailOverTest {
     String withoutId = "data: " + Shown.order("o-a", "ACCEPTED") + "\n\n";
     String after = "data: " + Shown.order("o-a", "READY") + "\n\n";
     FrontEndAddress first = frontEnd("Last-Event-ID", 200, before + withoutId);
-    UserDevice client = new UserDevice("A: b", List.of(first, frontEnd("Last-Event-ID", 200, after)), 0);
+    UserDevice client =
+        new UserDevice("A: b", List.of(first, frontEnd("Last-Event-ID", 200, after)), 0);
     Shown shown = new Shown(null, 50);
     try (SelectorLoop loop = new SelectorLoop()) {
       new EventStreamClient(loop, client, "/", List.of(shown.screen), refusals::add).open(null);

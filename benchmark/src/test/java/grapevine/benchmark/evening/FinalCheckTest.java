@@ -50,10 +50,12 @@ class FinalCheckTest {
   @Test
   void an_order_is_wrong_if_an_acknowledged_step_is_lost_or_there_twice() {
     List<String> twice = List.of("PLACED", "ACCEPTED", "ACCEPTED");
-    assertThat(faultOf(order("o-a", "PREPARING", "a-1", PREPARING), OrderStep.READY, "a-1")).isPresent();
+    assertThat(faultOf(order("o-a", "PREPARING", "a-1", PREPARING), OrderStep.READY, "a-1"))
+        .isPresent();
     assertThat(faultOf(order("o-a", "ACCEPTED", "a-1", PREPARING), OrderStep.PREPARE, "a-1"))
         .isPresent();
-    assertThat(faultOf(order("o-a", "PREPARING", null, PREPARING), OrderStep.CLAIM, "a-1")).isPresent();
+    assertThat(faultOf(order("o-a", "PREPARING", null, PREPARING), OrderStep.CLAIM, "a-1"))
+        .isPresent();
     assertThat(faultOf(order("o-a", "ACCEPTED", null, twice), OrderStep.ACCEPT, "a-1")).isPresent();
   }
 

@@ -15,7 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OrderHistoryGeneratorTest {
-  private final SyntheticCountry country = new SyntheticCountry(new DataSetSizes(1, 1, 3, 2, 2, null));
+  private final SyntheticCountry country =
+      new SyntheticCountry(new DataSetSizes(1, 1, 3, 2, 2, null));
 
   @Test
   void all_couriers_are_approved_because_the_cluster_has_no_demo() throws IOException {

@@ -34,7 +34,8 @@ class PhotoUploadsTest {
     server.createContext("/", this::answer);
     server.start();
     var frontEnd = FrontEndAddress.parse("http://127.0.0.1:" + server.getAddress().getPort());
-    List<Restaurant> restaurants = new SyntheticCountry(new DataSetSizes(1, 1, 1, 0, 0, null)).restaurants;
+    List<Restaurant> restaurants =
+        new SyntheticCountry(new DataSetSizes(1, 1, 1, 0, 0, null)).restaurants;
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     try {
       PhotoUploads uploads =

@@ -51,7 +51,10 @@ class StepCounterTest {
         .containsExactly(3L, 1L, 0L, 1L, 1L);
     assertThat(statistics.perSecond().get(1))
         .extracting(
-            PerSecondCounts::offered, PerSecondCounts::good, PerSecondCounts::broken, PerSecondCounts::notSent)
+            PerSecondCounts::offered,
+            PerSecondCounts::good,
+            PerSecondCounts::broken,
+            PerSecondCounts::notSent)
         .containsExactly(2L, 1L, 1L, 1L);
     assertThat(statistics.total().offered()).isEqualTo(5);
     assertThat(statistics.byKind().get(RequestKind.PLACE).offered()).isEqualTo(2);

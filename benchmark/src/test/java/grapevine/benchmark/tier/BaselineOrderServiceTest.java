@@ -23,7 +23,8 @@ class BaselineOrderServiceTest {
       """;
 
   private final MemoryOrders store = new MemoryOrders();
-  private final BaselineOrderService tier = new BaselineOrderService(new HostPort("127.0.0.1", 0), store);
+  private final BaselineOrderService tier =
+      new BaselineOrderService(new HostPort("127.0.0.1", 0), store);
   private final HttpClient http = HttpClient.newHttpClient();
 
   @AfterEach

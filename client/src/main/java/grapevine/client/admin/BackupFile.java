@@ -18,9 +18,10 @@ public final class BackupFile {
   private final boolean isReplacing;
 
   /**
- * Describes a downloaded backup.
- * @param lackingPhotos the hashes of photos that are in use, but that no replica manager sent
- */
+   * Describes a downloaded backup.
+   *
+   * @param lackingPhotos the hashes of photos that are in use, but that no replica manager sent
+   */
   public record Contents(long bytes, int photos, List<String> lackingPhotos) {}
 
   public BackupFile(Path file, boolean isReplacing) {
@@ -50,7 +51,8 @@ public final class BackupFile {
               tls, Stream.concat(Stream.of(replicaManager), others.stream()).distinct().toList());
       photos.appendTo(part, photoProgress);
       if (!isReplacing && Files.exists(file)) {
-        throw new FileAlreadyExistsException(file + " was created by a different program during the backup");
+        throw new FileAlreadyExistsException(
+            file + " was created by a different program during the backup");
       }
       putInPlace(part, file);
       return new Contents(Files.size(file), photos.saved(), photos.lacking());

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Updates a local copy of the list of personal data erasures. It asks every replica manager, because one may be behind, and it never removes an entry from the copy.
+ * Updates a local copy of the list of personal data erasures. It asks every replica manager,
+ * because one may be behind, and it never removes an entry from the copy.
  */
 public final class ErasureListDownload {
   private static final int CONNECT_MILLIS = 3_000;
@@ -26,10 +27,11 @@ public final class ErasureListDownload {
   private final String clusterId;
 
   /**
- * The result of updating the local erasure list.
- * @param erasures the number of erasures now in the file; empty if no replica manager sent a list
- * @param problems the errors of the replica managers that sent no list
- */
+   * The result of updating the local erasure list.
+   *
+   * @param erasures the number of erasures now in the file; empty if no replica manager sent a list
+   * @param problems the errors of the replica managers that sent no list
+   */
   public record Result(OptionalInt erasures, List<String> problems) {}
 
   public ErasureListDownload(Path file, String clusterId) {
@@ -48,7 +50,8 @@ public final class ErasureListDownload {
       try {
         list = list.plus(ask(connections.open(replicaManager.resolve(ErasureList.PATH))));
       } catch (IOException e) {
-        problems.add("Could not download the erasure list from " + replicaManager + ": " + e.getMessage());
+        problems.add(
+            "Could not download the erasure list from " + replicaManager + ": " + e.getMessage());
       }
     }
     if (problems.size() == replicaManagers.size()) {

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds the photos to a backup after its database has been downloaded. Photos that the first replica manager does not have are fetched from the others.
+ * Adds the photos to a backup after its database has been downloaded. Photos that the first replica
+ * manager does not have are fetched from the others.
  */
 final class PhotoDownload {
   private static final int TRIES_MAX = 3;

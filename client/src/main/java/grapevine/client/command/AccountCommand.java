@@ -13,9 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The commands for accounts, logins and registered names.
- */
+/** The commands for accounts, logins and registered names. */
 final class AccountCommand {
   private record Ownership(Caller.Account owner) {}
 

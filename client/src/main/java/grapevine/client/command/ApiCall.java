@@ -8,7 +8,8 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
 /**
- * The shared options of the commands that call a front end. Also makes the call and prints the response.
+ * The shared options of the commands that call a front end. Also makes the call and prints the
+ * response.
  */
 class ApiCall extends CommandContext {
   @Mixin private ConnectionOptions connection;
@@ -28,7 +29,8 @@ class ApiCall extends CommandContext {
   }
 
   /** The same for a text that needs further requests. With --json they are not sent. */
-  final ApiResponse runAndAskMore(Function<Connection, ApiResponse> ask, Function<Connection, TextFormatter> text) {
+  final ApiResponse runAndAskMore(
+      Function<Connection, ApiResponse> ask, Function<Connection, TextFormatter> text) {
     try (Connection api = connection.connect(terminal())) {
       return json.print(screen(), () -> ask.apply(api), text.apply(api));
     }

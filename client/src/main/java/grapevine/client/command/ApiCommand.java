@@ -24,7 +24,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code grapevine api}: sends any request to the HTTP API, for endpoints that have no command of their own.
+ * {@code grapevine api}: sends any request to the HTTP API, for endpoints that have no command of
+ * their own.
  */
 @Command(
     name = "api",
@@ -67,9 +68,7 @@ final class ApiCommand extends CommandContext implements Callable<Integer> {
   @Mixin private OperatorOptions operator;
   @Mixin private IdempotencyKeyOption key;
 
-  /**
- * The HTTP methods that shell completion offers.
- */
+  /** The HTTP methods that shell completion offers. */
   static final class Methods implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

@@ -40,9 +40,7 @@ final class AreaOptions {
       description = "Only deliveries from restaurants in these districts, such as LS6 LS7.")
   private List<String> districts;
 
-  /**
- * The distances that shell completion offers.
- */
+  /** The distances that shell completion offers. */
   static final class Distances implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

@@ -26,9 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code grapevine backup}: saves all committed data of one replica manager in one file.
- */
+/** {@code grapevine backup}: saves all committed data of one replica manager in one file. */
 @Command(
     name = "backup",
     description = "Copy all orders and photos of a running cluster into one file.",
@@ -192,7 +190,8 @@ final class BackupCommand extends CommandContext implements Callable<Integer> {
       screen.notice(
           "Photos missing from the backup: "
               + lacking.size()
-              + ". None of the replica managers that responded has them. Back up again when all" + " are running; --json lists the photos.");
+              + ". None of the replica managers that responded has them. Back up again when all"
+              + " are running; --json lists the photos.");
     }
   }
 

@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options that describe a basket, for the commands {@code quote} and {@code place}. The values are validated later, by the request and the front end.
+ * The options that describe a basket, for the commands {@code quote} and {@code place}. The values
+ * are validated later, by the request and the front end.
  */
 final class BasketOptions {
 
@@ -86,6 +87,7 @@ final class BasketOptions {
 
   private String wantedAt() {
     return RequestedTimeParser.parse(wantedAt, Instant.now())
-        .orElseThrow(() -> new UsageException("--at must be a time like " + RequestedTimeParser.EXAMPLES));
+        .orElseThrow(
+            () -> new UsageException("--at must be a time like " + RequestedTimeParser.EXAMPLES));
   }
 }

@@ -55,7 +55,9 @@ final class ClusterCommand {
       name = "retire",
       description = {
         "Permanently remove a replica manager that is dead or cannot be restarted.",
-        "A majority of the members must agree. The other members keep all records that" + " they received from the retired one. If it is started again, it joins as a new" + " member and adds the records that only it had.",
+        "A majority of the members must agree. The other members keep all records that"
+            + " they received from the retired one. If it is started again, it joins as a new"
+            + " member and adds the records that only it had.",
         "If the process joined by invitation, its key is revoked."
       },
       footerHeading = "%nExample:%n",
@@ -87,7 +89,8 @@ final class ClusterCommand {
       name = "leave",
       description = {
         "Remove a running replica manager from the cluster.",
-        "The replica manager stops accepting calls, waits until the other members have" + " all its data, and then stops with exit code 0."
+        "The replica manager stops accepting calls, waits until the other members have"
+            + " all its data, and then stops with exit code 0."
       },
       footerHeading = "%nExample:%n",
       footer = {
@@ -136,7 +139,8 @@ final class ClusterCommand {
   }
 
   /** With AUTO, the replica manager sets its own. */
-  private static void setStatus(ReplicaCallOptions call, String name, String status, String result) {
+  private static void setStatus(
+      ReplicaCallOptions call, String name, String status, String result) {
     String json = JsonCodec.write("status", status);
     call.run(
         admin -> admin.send(call.urlOf(admin, name), "PUT", "/admin/status", json),

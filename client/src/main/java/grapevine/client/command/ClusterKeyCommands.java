@@ -28,7 +28,8 @@ final class ClusterKeyCommands {
       sortOptions = false,
       description = {
         "Print an invitation code that lets one new process join the cluster.",
-        "On the new machine, 'grapevine cluster accept' exchanges the code for a key" + " that only this process can use, so the cluster key can stay on this machine."
+        "On the new machine, 'grapevine cluster accept' exchanges the code for a key"
+            + " that only this process can use, so the cluster key can stay on this machine."
       },
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster invite fe3 --cluster-key data/cluster.key")
@@ -84,14 +85,19 @@ final class ClusterKeyCommands {
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster accept CODE --url http://10.0.0.1:7100 --to fe3.key")
   static void accept(
-      @Parameters(paramLabel = "CODE", arity = "1..*", description = "The invitation code.") String[] code,
+      @Parameters(paramLabel = "CODE", arity = "1..*", description = "The invitation code.")
+          String[] code,
       @Option(
               names = "--url",
               required = true,
               paramLabel = "URL",
               description = "A running replica manager that has the cluster's key.")
           String url,
-      @Option(names = "--to", required = true, paramLabel = "FILE", description = "File to write the key to.")
+      @Option(
+              names = "--to",
+              required = true,
+              paramLabel = "FILE",
+              description = "File to write the key to.")
           Path file,
       @Option(names = "--json", description = "Print {\"process\": ..., \"file\": ...}.")
           boolean json,
@@ -140,8 +146,7 @@ final class ClusterKeyCommands {
       @Mixin ClusterKeyOption clusterKey,
       @Option(
               names = "--metrics",
-              description =
-                  "Print a token that only gives access to /metrics, on any process.")
+              description = "Print a token that only gives access to /metrics, on any process.")
           boolean isForMetrics,
       @Option(names = "--json", description = "Print it as {\"credential\": ...}.") boolean json,
       @Mixin CommandContext user) {

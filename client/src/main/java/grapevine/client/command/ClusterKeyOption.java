@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/**
- * The option --cluster-key, for the commands that require the cluster key.
- */
+/** The option --cluster-key, for the commands that require the cluster key. */
 final class ClusterKeyOption {
   @Option(
       names = "--cluster-key",

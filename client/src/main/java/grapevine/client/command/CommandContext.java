@@ -6,7 +6,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Gives every command the --help option and access to the user's terminal. A command method takes this class, or a subclass, as its last mixin.
+ * Gives every command the --help option and access to the user's terminal. A command method takes
+ * this class, or a subclass, as its last mixin.
  */
 @Command(mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n")
 class CommandContext {

@@ -28,7 +28,10 @@ final class DeliverToOptions {
       description = "Note for the kitchen. Without --door-note, the courier also sees it.")
   private String note;
 
-  @Option(names = "--door-note", paramLabel = "TEXT", description = "Note for the courier or driver.")
+  @Option(
+      names = "--door-note",
+      paramLabel = "TEXT",
+      description = "Note for the courier or driver.")
   private String doorNote;
 
   @Option(

@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The commands for couriers. Commands that only change an order's status are in {@link OrderStatusCommands}.
+ * The commands for couriers. Commands that only change an order's status are in {@link
+ * OrderStatusCommands}.
  */
 final class DeliveryCommands {
 
@@ -46,8 +47,7 @@ final class DeliveryCommands {
         "  grapevine deliveries --restaurant RESTAURANT"
       })
   static void deliveries(
-      @Option(names = "--mine", description = "Only your own unfinished deliveries.")
-          boolean mine,
+      @Option(names = "--mine", description = "Only your own unfinished deliveries.") boolean mine,
       @Option(
               names = "--restaurant",
               paramLabel = "ID",
@@ -74,7 +74,9 @@ final class DeliveryCommands {
         (screen, answer) -> {
           String where = area.map(chosen -> " " + AreaText.of(chosen, answer)).orElse("");
           String ifEmpty =
-              mine ? "You have no deliveries." : "No deliveries are waiting for a courier" + where + ".";
+              mine
+                  ? "You have no deliveries."
+                  : "No deliveries are waiting for a courier" + where + ".";
           return OrderText.page(screen, answer, ifEmpty);
         });
   }

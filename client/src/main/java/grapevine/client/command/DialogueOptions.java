@@ -7,9 +7,7 @@ import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import picocli.CommandLine.Mixin;
 
-/**
- * The options of an interactive command, which needs a terminal or answers from a pipe.
- */
+/** The options of an interactive command, which needs a terminal or answers from a pipe. */
 final class DialogueOptions extends CommandContext {
   interface InteractiveCommand {
     ExitCode run(Connection api, Prompt prompt, Screen screen);

@@ -2,8 +2,8 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.json.ApiResponse;
-import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.request.Requests;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.RelativeTime;
@@ -77,9 +77,7 @@ final class DishCommand {
         description = "An optional extra; repeatable. Also replaces all existing options.")
     private List<String> extras;
 
-    /**
- * The request body for adding or editing a dish. A null field is left unchanged.
- */
+    /** The request body for adding or editing a dish. A null field is left unchanged. */
     private record DishRequest(
         String name,
         String category,
@@ -185,7 +183,8 @@ final class DishCommand {
       @Option(
               names = "--until",
               paramLabel = "INSTANT",
-              description = "When the dish is back in stock, or tomorrow. Default: until you mark it as in stock.")
+              description =
+                  "When the dish is back in stock, or tomorrow. Default: until you mark it as in stock.")
           String until,
       @Mixin ApiWrite call) {
     String back = until == null ? null : RelativeTime.untilWord(until);

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses a dish's options from the command line, such as {@code Size: Small, Large +1.50} or {@code Cheese +0.80 (milk)}. A choice without brackets declares no diets or allergens.
+ * Parses a dish's options from the command line, such as {@code Size: Small, Large +1.50} or {@code
+ * Cheese +0.80 (milk)}. A choice without brackets declares no diets or allergens.
  */
 final class DishOptionArgument {
   private static final String NONE = "none";
@@ -25,9 +26,7 @@ final class DishOptionArgument {
   /** Commas between brackets separate allergens, not choices. */
   private static final Pattern BETWEEN_CHOICES = Pattern.compile(",(?![^(]*\\))");
 
-  /**
- * A dish option in a request body. Null fields are not sent.
- */
+  /** A dish option in a request body. Null fields are not sent. */
   record Option(String name, int min, Integer max, List<Choice> choices) {}
 
   record Choice(String name, Long pricePence, List<String> diet, List<String> allergens) {}

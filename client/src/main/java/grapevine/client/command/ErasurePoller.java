@@ -17,7 +17,8 @@ import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /**
- * Polls the progress of a personal data erasure until it completes or times out. If users erase their own data, it also deletes their local input history and session.
+ * Polls the progress of a personal data erasure until it completes or times out. If users erase
+ * their own data, it also deletes their local input history and session.
  */
 final class ErasurePoller {
   private static final long PAUSE_MILLIS = 1_000;
@@ -99,7 +100,10 @@ final class ErasurePoller {
     try {
       HistoryFile.delete(terminal.environment());
     } catch (IOException e) {
-      terminal.screen().notice("Could not delete your input history; please delete it yourself: " + e.getMessage());
+      terminal
+          .screen()
+          .notice(
+              "Could not delete your input history; please delete it yourself: " + e.getMessage());
     }
   }
 

@@ -56,7 +56,8 @@ final class HoursCommand {
       @Option(
               names = "--last-orders",
               paramLabel = "MINUTES",
-              description = "Stop taking orders this many minutes before closing; 0 for no cut-off.")
+              description =
+                  "Stop taking orders this many minutes before closing; 0 for no cut-off.")
           Integer lastOrders,
       @Mixin RestaurantSettingCall setting) {
     setting.showOrChange(
@@ -81,7 +82,8 @@ final class HoursCommand {
       all.putAll(given);
       all.values().removeIf(Objects::isNull);
     }
-    return Optional.of(JsonCodec.write(new Hours(days == null ? kept.hours() : week, all, lastOrders)));
+    return Optional.of(
+        JsonCodec.write(new Hours(days == null ? kept.hours() : week, all, lastOrders)));
   }
 
   private static Map<String, List<List<String>>> week(List<String> days) {

@@ -7,13 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/**
- * The option --json, which prints the raw JSON response instead of formatted text.
- */
+/** The option --json, which prints the raw JSON response instead of formatted text. */
 final class JsonOption {
-  /**
- * Formats a response as lines of text.
- */
+  /** Formats a response as lines of text. */
   interface TextFormatter {
     List<String> of(Screen screen, ApiResponse answer);
   }

@@ -8,8 +8,8 @@ import grapevine.client.text.OrderText;
 import grapevine.client.text.TakingsText;
 import grapevine.client.ticket.PaperWidth;
 import grapevine.client.ticket.PrinterPort;
-import grapevine.client.ticket.TicketRenderer;
 import grapevine.client.ticket.TicketPrinter;
+import grapevine.client.ticket.TicketRenderer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands for a kitchen's orders. Commands that only change an order's status are in {@link OrderStatusCommands}.
+ * The commands for a kitchen's orders. Commands that only change an order's status are in {@link
+ * OrderStatusCommands}.
  */
 final class KitchenCommands {
 
@@ -104,8 +105,7 @@ final class KitchenCommands {
       @Option(
               names = "--find",
               paramLabel = "TEXT",
-              description =
-                  "Search open and finished orders by number, name, phone or dish.")
+              description = "Search open and finished orders by number, name, phone or dish.")
           String find,
       @Mixin PageOptions page,
       @Mixin ApiCall call) {
@@ -141,7 +141,10 @@ final class KitchenCommands {
               paramLabel = "LINE=LEFT",
               description = "An order line, counted from 1, and its new quantity.")
           Map<Integer, Integer> left,
-      @Option(names = "--reason", paramLabel = "TEXT", description = "The reason; the customer sees it.")
+      @Option(
+              names = "--reason",
+              paramLabel = "TEXT",
+              description = "The reason; the customer sees it.")
           String reason,
       @Mixin ApiWrite call) {
     if (left.keySet().stream().anyMatch(line -> line < 1)) {

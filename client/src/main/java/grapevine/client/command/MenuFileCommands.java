@@ -39,7 +39,8 @@ final class MenuFileCommands {
       @Mixin RestaurantArgument restaurant,
       @Parameters(index = "1", paramLabel = "FILE", description = "CSV, Excel, JSON or a web page.")
           Path file,
-      @Option(names = "--dry-run", description = "Preview the import; change nothing.") boolean isDryRun,
+      @Option(names = "--dry-run", description = "Preview the import; change nothing.")
+          boolean isDryRun,
       @Option(
               names = "--prices",
               paramLabel = "UNIT",

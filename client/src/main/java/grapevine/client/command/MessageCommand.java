@@ -47,9 +47,7 @@ final class MessageCommand {
         (screen, answer) -> MessageText.message(screen, answer.as(Message.class)));
   }
 
-  /**
- * The options that choose a message's recipient. Exactly one must be given.
- */
+  /** The options that choose a message's recipient. Exactly one must be given. */
   static final class RecipientOptions {
     @Option(names = "--order", paramLabel = "ORDER", description = "Everyone involved in an order.")
     private String order;
@@ -93,17 +91,21 @@ final class MessageCommand {
         (screen, answer) -> MessageText.messages(screen, answer.asPageOf(Message.class)));
   }
 
-  /**
- * The options that filter the message list. At most one may be given.
- */
+  /** The options that filter the message list. At most one may be given. */
   static final class Filter {
     @Option(names = "--unread", description = "Only unread messages.")
     private boolean unread;
 
-    @Option(names = "--order", paramLabel = "ORDER", description = "Only messages about this order.")
+    @Option(
+        names = "--order",
+        paramLabel = "ORDER",
+        description = "Only messages about this order.")
     private String order;
 
-    @Option(names = "--with", paramLabel = "NAME", description = "Only your conversation with this account.")
+    @Option(
+        names = "--with",
+        paramLabel = "NAME",
+        description = "Only your conversation with this account.")
     private String account;
 
     Request request() {

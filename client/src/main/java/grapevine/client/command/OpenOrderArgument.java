@@ -14,7 +14,8 @@ import java.util.Set;
 import picocli.CommandLine.Parameters;
 
 /**
- * The argument ORDER in kitchen and courier commands. It accepts an order id, or the short number of an open order, such as KD 471.
+ * The argument ORDER in kitchen and courier commands. It accepts an order id, or the short number
+ * of an open order, such as KD 471.
  */
 final class OpenOrderArgument {
   /** Two words, so that KD 471 needs no quotes. */

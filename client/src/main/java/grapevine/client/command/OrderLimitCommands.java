@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands that limit ordering: pausing a restaurant, orders per time slot, portions in stock and voucher uses.
+ * The commands that limit ordering: pausing a restaurant, orders per time slot, portions in stock
+ * and voucher uses.
  */
 final class OrderLimitCommands {
   private static final Duration PAUSE_MAX = Duration.ofDays(31);
@@ -49,7 +50,10 @@ final class OrderLimitCommands {
           String when,
       @Option(names = "--for", paramLabel = "TIME", description = "How long: 45m, 1h30m.")
           String time,
-      @Option(names = "--until", paramLabel = "INSTANT", description = "When the pause ends, or tomorrow.")
+      @Option(
+              names = "--until",
+              paramLabel = "INSTANT",
+              description = "When the pause ends, or tomorrow.")
           String until,
       @Mixin RestaurantSettingCall setting) {
     List<String> given = Stream.of(when, time, until).filter(Objects::nonNull).toList();

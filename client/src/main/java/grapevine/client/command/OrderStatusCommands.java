@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The commands that kitchens and couriers use to change an order's status, such as {@code accept} and {@code deliver}.
+ * The commands that kitchens and couriers use to change an order's status, such as {@code accept}
+ * and {@code deliver}.
  */
 final class OrderStatusCommands {
   private static final String REASON = "The reason; the customer sees it.";

@@ -4,9 +4,7 @@ import grapevine.api.Request;
 import grapevine.client.request.Requests;
 import picocli.CommandLine.Option;
 
-/**
- * The pagination options --limit and --cursor.
- */
+/** The pagination options --limit and --cursor. */
 final class PageOptions {
   @Option(names = "--limit", paramLabel = "N", description = "Show at most N.")
   private Integer limit;

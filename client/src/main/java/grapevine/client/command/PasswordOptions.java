@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /**
- * Reads the password from a file, the environment or a prompt. The password is never a command-line argument, because other users can see arguments and the shell saves them in its history.
+ * Reads the password from a file, the environment or a prompt. The password is never a command-line
+ * argument, because other users can see arguments and the shell saves them in its history.
  */
 final class PasswordOptions {
   private static final String VARIABLE = "GRAPEVINE_PASSWORD";
@@ -17,7 +18,10 @@ final class PasswordOptions {
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "Read the password from the first line of FILE. Default: $" + VARIABLE + ", else a prompt.")
+      description =
+          "Read the password from the first line of FILE. Default: $"
+              + VARIABLE
+              + ", else a prompt.")
   private Path file;
 
   boolean hasFile() {

@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
-import grapevine.client.dialogue.PaymentMethodParser;
 import grapevine.client.dialogue.OnlinePaymentWaiter;
+import grapevine.client.dialogue.PaymentMethodParser;
 import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
 import grapevine.client.request.Connection;

@@ -13,9 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The commands for paying, refunding and setting a restaurant's payment methods.
- */
+/** The commands for paying, refunding and setting a restaurant's payment methods. */
 final class PaymentCommands {
   private record Refund(Long pence, String reason) {}
 
@@ -90,7 +88,11 @@ final class PaymentCommands {
         "List every method that you accept, including cash or card."
       })
   static void payments(
-      @Option(names = "--take", paramLabel = "METHOD", split = ",", description = PaymentMethodParser.ALL + ".")
+      @Option(
+              names = "--take",
+              paramLabel = "METHOD",
+              split = ",",
+              description = PaymentMethodParser.ALL + ".")
           List<String> methods,
       @Mixin RestaurantSettingCall setting) {
     setting.showOrChange(

@@ -20,15 +20,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The commands that export and erase a person's data.
- */
+/** The commands that export and erase a person's data. */
 final class PersonalDataCommands {
   private static final String CONFIRMATION = "erase";
 
-  /**
- * The body of an erasure request. It is empty for a guest.
- */
+  /** The body of an erasure request. It is empty for a guest. */
   private record ErasureRequest(
       String password, String account, List<String> orderIds, Boolean wholeCustomer) {}
 
@@ -101,7 +97,8 @@ final class PersonalDataCommands {
           List<String> orders,
       @Option(
               names = "--whole-customer",
-              description = "With --order: erase all of the customer's data, including any account.")
+              description =
+                  "With --order: erase all of the customer's data, including any account.")
           boolean isWhole,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean isSure,
       @Mixin ErasurePoller wait,
@@ -133,7 +130,8 @@ final class PersonalDataCommands {
           // instead.
           boolean hasPassword = me != null || (isOwn && password.hasFile());
           String secret = hasPassword ? password.read(terminal, false) : null;
-          ErasureRequest wanted = new ErasureRequest(secret, account, orders, orders == null ? null : isWhole);
+          ErasureRequest wanted =
+              new ErasureRequest(secret, account, orders, orders == null ? null : isWhole);
           Request request = Request.post("/v1/erasures").withJson(JsonCodec.write(wanted));
           return api.send(asOperator.apply(request).withKey(call.announceKey()));
         });
@@ -149,11 +147,15 @@ final class PersonalDataCommands {
         "The exit code is 8 if the erasure is not complete yet."
       })
   static int erasure(
-      @Parameters(index = "0", paramLabel = "ID", description = "The id that account erase printed.")
+      @Parameters(
+              index = "0",
+              paramLabel = "ID",
+              description = "The id that account erase printed.")
           String id,
       @Option(
               names = "--forget",
-              description = "For your own erasure: delete your input history, and your session when it completes.")
+              description =
+                  "For your own erasure: delete your input history, and your session when it completes.")
           boolean isOwn,
       @Mixin ErasurePoller wait,
       @Mixin ApiCall call) {

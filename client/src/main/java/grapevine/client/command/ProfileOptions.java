@@ -4,9 +4,7 @@ import grapevine.client.json.JsonCodec;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/**
- * The options for a restaurant's profile. The front end validates their values.
- */
+/** The options for a restaurant's profile. The front end validates their values. */
 final class ProfileOptions {
 
   @Option(names = "--postcode", paramLabel = "P", description = "The restaurant's postcode.")
@@ -18,13 +16,19 @@ final class ProfileOptions {
       description = "Exact location; use with --longitude.")
   private Double latitude;
 
-  @Option(names = "--longitude", paramLabel = "DEGREES", description = "Negative west of Greenwich.")
+  @Option(
+      names = "--longitude",
+      paramLabel = "DEGREES",
+      description = "Negative west of Greenwich.")
   private Double longitude;
 
   @Option(names = "--cuisine", paramLabel = "NAME", description = "For example indian; repeatable.")
   private List<String> cuisines;
 
-  @Option(names = "--description", paramLabel = "TEXT", description = "Description shown to customers.")
+  @Option(
+      names = "--description",
+      paramLabel = "TEXT",
+      description = "Description shown to customers.")
   private String description;
 
   @Option(names = "--address", paramLabel = "TEXT", description = "Address for collection.")
@@ -51,7 +55,10 @@ final class ProfileOptions {
       description = "Deliver to this district instead; repeatable.")
   private List<String> districts;
 
-  @Option(names = "--preparation", paramLabel = "MINUTES", description = "Usual preparation time of an order.")
+  @Option(
+      names = "--preparation",
+      paramLabel = "MINUTES",
+      description = "Usual preparation time of an order.")
   private Integer preparation;
 
   boolean hasPlace() {

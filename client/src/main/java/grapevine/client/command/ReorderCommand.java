@@ -3,9 +3,9 @@ package grapevine.client.command;
 import grapevine.api.Request;
 import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Order;
-import grapevine.client.json.TextSanitizer;
 import grapevine.client.json.Quote;
 import grapevine.client.json.Reorder;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
@@ -114,7 +114,8 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     Quote quote = answer.as(Quote.class);
     List<String> lines = new ArrayList<>(QuoteText.whole(screen, quote));
     if (quote.orderable()) {
-      lines.add("To order it again: grapevine reorder " + TextSanitizer.clean(order.id()) + " --place");
+      lines.add(
+          "To order it again: grapevine reorder " + TextSanitizer.clean(order.id()) + " --place");
     }
     return lines;
   }

@@ -23,11 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code grapevine restaurant}: lets owners create restaurants and edit their profiles.
- */
+/** {@code grapevine restaurant}: lets owners create restaurants and edit their profiles. */
 final class RestaurantCommand {
-  private static final String HIDDEN = "Hidden: customers cannot find this restaurant or order from it.";
+  private static final String HIDDEN =
+      "Hidden: customers cannot find this restaurant or order from it.";
 
   private record ListingStatus(boolean listed) {}
 
@@ -77,7 +76,8 @@ final class RestaurantCommand {
           Profile added = answer.as(Profile.class);
           String id = added.restaurantId();
           List<String> lines = new ArrayList<>();
-          lines.add(screen.good("Added. Customers can order once the restaurant has hours and dishes."));
+          lines.add(
+              screen.good("Added. Customers can order once the restaurant has hours and dishes."));
           lines.addAll(ProfileText.lines(screen, added));
           lines.add("");
           lines.add("Next, set its hours:");
@@ -91,7 +91,8 @@ final class RestaurantCommand {
 
   @Command(
       name = "edit",
-      description = "Edit a restaurant's profile. An empty value, as in --phone \"\", clears a field.",
+      description =
+          "Edit a restaurant's profile. An empty value, as in --phone \"\", clears a field.",
       footer = {
         "  grapevine restaurant edit RESTAURANT --phone \"0191 334 2000\" --no-delivery",
         "  grapevine restaurant edit RESTAURANT --district DH1 --district DH7"

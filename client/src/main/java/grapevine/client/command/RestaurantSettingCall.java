@@ -17,7 +17,8 @@ final class RestaurantSettingCall extends ApiWrite {
    * @param change makes the new value as JSON, or nothing to show the current one. It can ask for
    *     the current value, to change only a part of it.
    */
-  void showOrChange(String part, Function<Supplier<ApiResponse>, Optional<String>> change, TextFormatter text) {
+  void showOrChange(
+      String part, Function<Supplier<ApiResponse>, Optional<String>> change, TextFormatter text) {
     run(
         api -> {
           Supplier<ApiResponse> now = () -> api.send(Requests.setting(restaurant.id(), part));

@@ -182,8 +182,9 @@ public final class RootCommand implements Runnable {
   }
 
   /**
- * Locates a command: either a static method of {@code home}, or {@code home} itself if the class is annotated as a command.
- */
+   * Locates a command: either a static method of {@code home}, or {@code home} itself if the class
+   * is annotated as a command.
+   */
   private record CommandEntry(Class<?> home, String name, List<CommandEntry> subcommands) {
     CommandEntry(Class<?> home, String name) {
       this(home, name, List.of());

@@ -37,7 +37,8 @@ final class SearchCommands {
           String cuisine,
       @Option(names = "--q", paramLabel = "TEXT", description = "Only names that contain TEXT.")
           String text,
-      @Option(names = "--open-now", description = "Only restaurants that are open now.") boolean openNow,
+      @Option(names = "--open-now", description = "Only restaurants that are open now.")
+          boolean openNow,
       @Option(names = "--sort", paramLabel = "BY", description = "distance, rating or fee.")
           String sort,
       @Mixin PageOptions page,

@@ -2,9 +2,9 @@ package grapevine.client.command;
 
 import grapevine.client.json.JsonCodec;
 import grapevine.client.text.KitchenText;
-import grapevine.client.text.KitchenText.FeeBand;
 import grapevine.client.text.KitchenText.DeliveryTerms;
 import grapevine.client.text.KitchenText.DistanceZone;
+import grapevine.client.text.KitchenText.FeeBand;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -46,7 +46,8 @@ final class TermsCommand {
       @Option(
               names = "--zone",
               paramLabel = "ZONE",
-              description = "Surcharge and minimum order beyond a distance; repeatable; none to remove all.")
+              description =
+                  "Surcharge and minimum order beyond a distance; repeatable; none to remove all.")
           List<String> zones,
       @Mixin RestaurantSettingCall setting) {
     setting.showOrChange(

@@ -3,7 +3,8 @@ package grapevine.client.command;
 import java.util.function.Supplier;
 
 /**
- * Thrown when a command's arguments are invalid. The client prints the command's name and the message, and exits with code 2.
+ * Thrown when a command's arguments are invalid. The client prints the command's name and the
+ * message, and exits with code 2.
  */
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;

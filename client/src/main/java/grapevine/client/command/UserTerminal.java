@@ -19,7 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * The input, screen and environment variables of the client process; tests substitute their own. {@code input} reads lines from {@code stdin}. It is opened on first use, so that a command without prompts does not consume standard input.
+ * The input, screen and environment variables of the client process; tests substitute their own.
+ * {@code input} reads lines from {@code stdin}. It is opened on first use, so that a command
+ * without prompts does not consume standard input.
  */
 public record UserTerminal(
     InputStream stdin,

@@ -5,7 +5,8 @@ import grapevine.common.release.ProcessRelease;
 import picocli.CommandLine.IVersionProvider;
 
 /**
- * Provides the output of {@code --version}: the release, the feature level and the commit. The script {@code ./grapevine} passes the commit in an environment variable.
+ * Provides the output of {@code --version}: the release, the feature level and the commit. The
+ * script {@code ./grapevine} passes the commit in an environment variable.
  */
 final class VersionProvider implements IVersionProvider {
   @Override

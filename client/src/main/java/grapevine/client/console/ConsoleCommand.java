@@ -3,9 +3,11 @@ package grapevine.client.console;
 import java.util.List;
 
 /**
- * A command that users type in the live view of a kitchen or courier. {@code usage} shows its arguments, and {@code argument} is the type of the first argument.
+ * A command that users type in the live view of a kitchen or courier. {@code usage} shows its
+ * arguments, and {@code argument} is the type of the first argument.
  */
-record ConsoleCommand(String name, String usage, String description, ArgumentKind argument, Action action) {
+record ConsoleCommand(
+    String name, String usage, String description, ArgumentKind argument, Action action) {
   /** A command whose arguments Tab does not complete. */
   static ConsoleCommand of(String name, String usage, String description, Action action) {
     return new ConsoleCommand(name, usage, description, ArgumentKind.NONE, action);
@@ -27,8 +29,8 @@ record ConsoleCommand(String name, String usage, String description, ArgumentKin
   }
 
   /**
- * Runs a live view command with the text typed after its name, and returns the lines to print.
- */
+   * Runs a live view command with the text typed after its name, and returns the lines to print.
+   */
   interface Action {
     List<String> run(String arguments);
   }

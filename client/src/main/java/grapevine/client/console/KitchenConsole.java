@@ -3,11 +3,11 @@ package grapevine.client.console;
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
 import grapevine.api.Subscription;
-import grapevine.client.dialogue.Prompt;
 import grapevine.client.dialogue.ListSelection;
+import grapevine.client.dialogue.Prompt;
 import grapevine.client.json.ApiResponse;
-import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Message;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
@@ -73,7 +73,9 @@ public final class KitchenConsole extends OrderConsole {
     add(
         ConsoleCommand.ofDish(
             "stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
-    add(ConsoleCommand.ofDish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
+    add(
+        ConsoleCommand.ofDish(
+            "off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
     add(ConsoleCommand.ofDish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
     add(ConsoleCommand.of("pause", "45m|tomorrow", "pause new orders", this::pause));
 

@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Merges a kitchen's open orders, and the scheduled orders that it has started early, into one page. Thread-safe.
+ * Merges a kitchen's open orders, and the scheduled orders that it has started early, into one
+ * page. Thread-safe.
  */
 final class KitchenOrders {
   private static final Set<String> STARTED = Set.of("PREPARING", "READY", "OUT_FOR_DELIVERY");

@@ -19,16 +19,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs the commands of a live view. If a write gets no response, this class remembers it, so that the user can retry it with the same idempotency key.
+ * Runs the commands of a live view. If a write gets no response, this class remembers it, so that
+ * the user can retry it with the same idempotency key.
  */
 final class OrderActions {
   private static final Duration LONGEST = Duration.ofDays(1);
 
-  /**
- * A write request, with the code that sends it and formats its response.
- */
+  /** A write request, with the code that sends it and formats its response. */
   private record Write(
-      Request request, Function<Request, ApiResponse> send, Function<ApiResponse, List<String>> show) {}
+      Request request,
+      Function<Request, ApiResponse> send,
+      Function<ApiResponse, List<String>> show) {}
 
   private final Connection api;
   private final OrderBoard board;
@@ -47,14 +48,17 @@ final class OrderActions {
 
   /** A command that only needs the number of an order. */
   ConsoleCommand plain(String name, String description) {
-    return ConsoleCommand.ofOrder(name, "N", description, number -> move(name, id(number), StatusChange.PLAIN));
+    return ConsoleCommand.ofOrder(
+        name, "N", description, number -> move(name, id(number), StatusChange.PLAIN));
   }
 
   List<String> claim(String number) {
     String id = id(number);
     return write(
         new Write(
-            Requests.move(id, "claim", StatusChange.PLAIN), request -> claim(id, request), this::moved));
+            Requests.move(id, "claim", StatusChange.PLAIN),
+            request -> claim(id, request),
+            this::moved));
   }
 
   private ApiResponse claim(String id, Request request) {
@@ -68,7 +72,8 @@ final class OrderActions {
   }
 
   ConsoleCommand withReason(String name, String description) {
-    return ConsoleCommand.ofOrder(name, "N REASON", description, typed -> moveWithReason(name, typed));
+    return ConsoleCommand.ofOrder(
+        name, "N REASON", description, typed -> moveWithReason(name, typed));
   }
 
   private List<String> moveWithReason(String name, String arguments) {
@@ -125,7 +130,8 @@ final class OrderActions {
 
   private List<String> write(Write write) {
     if (isUnknown()) {
-      throw new ConsoleCommand.UsageError("The last command got no response. Type \"again\" to retry it first.");
+      throw new ConsoleCommand.UsageError(
+          "The last command got no response. Type \"again\" to retry it first.");
     }
     return send(write);
   }

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The orders shown in the live view of a kitchen or courier. Each order gets a short number, which it keeps when it moves between lists, and each change is reported as a line of text. The board stores one page of each list and a limited number of earlier orders. Thread-safe: streams update it while the user types.
+ * The orders shown in the live view of a kitchen or courier. Each order gets a short number, which
+ * it keeps when it moves between lists, and each change is reported as a line of text. The board
+ * stores one page of each list and a limited number of earlier orders. Thread-safe: streams update
+ * it while the user types.
  */
 final class OrderBoard {
   /** The list of a courier's own deliveries. */

@@ -2,10 +2,10 @@ package grapevine.client.console;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Subscription;
-import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.dialogue.Prompt;
-import grapevine.client.dialogue.Question;
+import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.dialogue.PromptReply;
+import grapevine.client.dialogue.Question;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.request.Connection;
@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The live view of a kitchen or courier: new orders appear automatically, and the user types commands to change them. The view stays open after a failed command.
+ * The live view of a kitchen or courier: new orders appear automatically, and the user types
+ * commands to change them. The view stays open after a failed command.
  */
 public abstract class OrderConsole {
 
@@ -87,7 +88,8 @@ public abstract class OrderConsole {
   }
 
   public final ExitCode run() {
-    commands.add(ConsoleCommand.of("again", "", "retry a command that got no response", moves::again));
+    commands.add(
+        ConsoleCommand.of("again", "", "retry a command that got no response", moves::again));
     open();
     screen.line(screen.bold(title()));
     screen.paragraph("New orders appear automatically. Type ? for help, q to quit. Tab completes.");

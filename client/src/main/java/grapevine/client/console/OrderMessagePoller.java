@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Shows a kitchen the messages that others write about its current orders. It polls, because these messages are in no event stream and no inbox.
+ * Shows a kitchen the messages that others write about its current orders. It polls, because these
+ * messages are in no event stream and no inbox.
  */
 final class OrderMessagePoller implements AutoCloseable {
   private static final int LOOK_SECONDS = 8;
@@ -33,7 +34,8 @@ final class OrderMessagePoller implements AutoCloseable {
   /**
    * @param messagesOf reads the newest messages about the order with this id
    */
-  OrderMessagePoller(OrderBoard board, Function<String, Page<Message>> messagesOf, Consumer<String> news) {
+  OrderMessagePoller(
+      OrderBoard board, Function<String, Page<Message>> messagesOf, Consumer<String> news) {
     this.board = board;
     this.messagesOf = messagesOf;
     this.news = news;

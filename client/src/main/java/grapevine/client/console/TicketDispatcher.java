@@ -4,15 +4,16 @@ import grapevine.client.json.Dish;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.text.OrderText;
-import grapevine.client.ticket.TicketRenderer;
 import grapevine.client.ticket.TicketPrinter;
+import grapevine.client.ticket.TicketRenderer;
 import grapevine.common.LruMaps;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Prints a kitchen ticket when an order is accepted, and a new ticket when an accepted order is changed or cancelled. Thread-safe.
+ * Prints a kitchen ticket when an order is accepted, and a new ticket when an accepted order is
+ * changed or cancelled. Thread-safe.
  */
 public final class TicketDispatcher {
 

@@ -1,8 +1,6 @@
 package grapevine.client.demo;
 
-/**
- * Thrown when one of the demo's checks fails, which ends the demo.
- */
+/** Thrown when one of the demo's checks fails, which ends the demo. */
 public final class DemoFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Prints each event of the demo with the elapsed time and the name of the person who acts. Thread-safe.
+ * Prints each event of the demo with the elapsed time and the name of the person who acts.
+ * Thread-safe.
  */
 final class DemoNarrator {
   private static final int NAME_CHARS = 9;

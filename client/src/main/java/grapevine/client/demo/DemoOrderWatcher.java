@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Watches the order of Ann, the demo's customer, and prints each new status.
- */
+/** Watches the order of Ann, the demo's customer, and prints each new status. */
 final class DemoOrderWatcher implements AutoCloseable {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 

@@ -4,8 +4,8 @@ import grapevine.api.GrapevineException;
 import grapevine.api.Request;
 import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Cluster;
-import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Menu;
 import grapevine.client.json.Order;
 import grapevine.client.json.Quote;
@@ -32,7 +32,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The script of the demo: a customer, a kitchen and two couriers use two front ends, while a replica manager is killed and restarted. Each step also checks one of Grapevine's guarantees.
+ * The script of the demo: a customer, a kitchen and two couriers use two front ends, while a
+ * replica manager is killed and restarted. Each step also checks one of Grapevine's guarantees.
  */
 public final class DemoScenario {
   private static final String POSTCODE = "DH1 3LE";
@@ -154,7 +155,8 @@ public final class DemoScenario {
     List<Order> answers = atOnce(posts);
     Set<String> ids = new HashSet<>();
     answers.forEach(answer -> ids.add(answer.id()));
-    DemoFailed.unless(ids.size() == 1, POSTS + " requests with one idempotency key created the orders " + ids);
+    DemoFailed.unless(
+        ids.size() == 1, POSTS + " requests with one idempotency key created the orders " + ids);
     String id = ids.iterator().next();
     Order placed = answers.get(0);
     DemoFailed.unless(own(ann).equals(List.of(id)), "Ann does not have exactly one order");
@@ -171,7 +173,9 @@ public final class DemoScenario {
     // Her token does not name the order, so it may still be on its way by gossip.
     await(() -> !ids(bella.send(open)).isEmpty(), "The order never reached the restaurant's inbox");
     List<String> inbox = ids(bella.send(open));
-    DemoFailed.unless(inbox.equals(List.of(orderId)), "The restaurant's inbox should contain only Ann's order, but contains " + inbox);
+    DemoFailed.unless(
+        inbox.equals(List.of(orderId)),
+        "The restaurant's inbox should contain only Ann's order, but contains " + inbox);
     narrator.tells("Bella", "finds the order in her inbox at front end 2.");
     ann.send(Requests.text("No onions, please", "/v1/orders/{id}/messages", orderId));
     narrator.tells("Ann", "writes: No onions, please");
@@ -182,7 +186,8 @@ public final class DemoScenario {
     DemoFailed.unless(both.equals(List.of("No onions, please", "None it is")), "Ann reads " + both);
     narrator.tells("Bella", "answers: None it is. Nobody can see this answer before the question.");
     Instant readyAt = Instant.now().plus(25, ChronoUnit.MINUTES).truncatedTo(ChronoUnit.MINUTES);
-    bella.send(Requests.move(orderId, "accept", new Requests.StatusChange(readyAt.toString(), null)));
+    bella.send(
+        Requests.move(orderId, "accept", new Requests.StatusChange(readyAt.toString(), null)));
     narrator.tells("Bella", "accepts.");
     screen.await("ACCEPTED");
     move(bella, "prepare");
@@ -197,7 +202,8 @@ public final class DemoScenario {
     long start = System.nanoTime();
     Order seen = ann.send(Requests.order(orderId)).as(Order.class);
     DemoFailed.unless(seen.status().equals("PREPARING"), "Ann sees " + seen.status());
-    narrator.tells("Ann", "checks again: her order is still there (" + millisSince(start) + " ms).");
+    narrator.tells(
+        "Ann", "checks again: her order is still there (" + millisSince(start) + " ms).");
     start = System.nanoTime();
     move(bella, "ready");
     narrator.tells(
@@ -211,7 +217,9 @@ public final class DemoScenario {
     List<Supplier<Boolean>> claims = new ArrayList<>();
     couriers.forEach(courier -> claims.add(() -> isClaimedBy(courier)));
     List<Boolean> won = atOnce(claims);
-    DemoFailed.unless(!won.get(0).equals(won.get(1)), "Exactly one courier should get the delivery, but the results were " + won);
+    DemoFailed.unless(
+        !won.get(0).equals(won.get(1)),
+        "Exactly one courier should get the delivery, but the results were " + won);
     DemoUser winner = couriers.get(won.indexOf(true));
     DemoUser loser = couriers.get(won.indexOf(false));
     narrator.tells(
@@ -226,7 +234,9 @@ public final class DemoScenario {
     screen.await("COMPLETED");
     List<String> shown =
         List.of("PLACED", "ACCEPTED", "PREPARING", "READY", "OUT_FOR_DELIVERY", "COMPLETED");
-    DemoFailed.unless(screen.statuses().equals(shown), "The customer's screen showed the statuses " + screen.statuses());
+    DemoFailed.unless(
+        screen.statuses().equals(shown),
+        "The customer's screen showed the statuses " + screen.statuses());
   }
 
   private boolean isClaimedBy(DemoUser courier) {
@@ -272,10 +282,13 @@ public final class DemoScenario {
     phone.api().logIn(ann.name(), PASSWORD);
     List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
     DemoFailed.unless(
-        unread.contains("You forgot your voucher"), "The message sent while Ann was offline is not among her unread messages: " + unread);
-    narrator.tells("Ann", "logs in on her phone, at the other front end: the message is waiting for her.");
+        unread.contains("You forgot your voucher"),
+        "The message sent while Ann was offline is not among her unread messages: " + unread);
+    narrator.tells(
+        "Ann", "logs in on her phone, at the other front end: the message is waiting for her.");
     List<String> board = awaitTexts(phone, Request.get("/v1/notices"), 1);
-    DemoFailed.unless(board.contains("Closed on Monday"), "The notice board lacks the new notice: " + board);
+    DemoFailed.unless(
+        board.contains("Closed on Monday"), "The notice board lacks the new notice: " + board);
     narrator.tells("Ann", "reads the notice board: Closed on Monday");
   }
 
@@ -311,7 +324,10 @@ public final class DemoScenario {
     return menu.dishes().stream()
         .filter(dish -> dish.isInStock() && dish.options().isEmpty())
         .findFirst()
-        .orElseThrow(() -> new DemoFailed("The demo needs a dish without options, but the menu has none in stock"));
+        .orElseThrow(
+            () ->
+                new DemoFailed(
+                    "The demo needs a dish without options, but the menu has none in stock"));
   }
 
   private static List<String> own(DemoUser person) {

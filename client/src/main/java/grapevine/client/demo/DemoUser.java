@@ -10,13 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A user in the demo. Each has a separate session and a preferred front end, and fails over to the other front ends.
+ * A user in the demo. Each has a separate session and a preferred front end, and fails over to the
+ * other front ends.
  */
 record DemoUser(String name, Connection api) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** {@code frontEnd} is the number of the preferred front end, counted from 1. */
-  static DemoUser on(DemoCluster stage, String name, int frontEnd, String device, DemoNarrator narrator) {
+  static DemoUser on(
+      DemoCluster stage, String name, int frontEnd, String device, DemoNarrator narrator) {
     List<String> urls = new ArrayList<>(stage.frontEnds());
     urls.add(0, urls.remove(frontEnd - 1));
     ConnectionSettings settings =

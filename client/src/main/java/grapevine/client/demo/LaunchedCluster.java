@@ -77,7 +77,8 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
 
   private static void end(long pid) {
     ProcessHandle process =
-        ProcessHandle.of(pid).orElseThrow(() -> new DemoFailed("Process " + pid + " is not running"));
+        ProcessHandle.of(pid)
+            .orElseThrow(() -> new DemoFailed("Process " + pid + " is not running"));
     process.destroyForcibly();
     try {
       process.onExit().get(END_SECONDS_MAX, TimeUnit.SECONDS);

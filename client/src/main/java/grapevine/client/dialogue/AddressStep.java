@@ -7,15 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks for the customer's name, address and notes, one field at a time. Typing {@code b} goes back one field.
+ * Asks for the customer's name, address and notes, one field at a time. Typing {@code b} goes back
+ * one field.
  */
 record AddressStep(DialogueContext conversation) {
   private static final int TEXT_CHARS_MAX = 100;
   private static final int NOTE_CHARS_MAX = 500;
 
-  /**
- * One field of the address form. Pressing Enter keeps its previous value.
- */
+  /** One field of the address form. Pressing Enter keeps its previous value. */
   private record Field(
       String label, boolean required, int charsMax, Supplier<String> get, Consumer<String> set) {}
 
@@ -44,11 +43,7 @@ record AddressStep(DialogueContext conversation) {
               "House and street", true, TEXT_CHARS_MAX, () -> draft.line1, v -> draft.line1 = v));
       fields.add(
           new Field(
-              "Address line 2",
-              false,
-              TEXT_CHARS_MAX,
-              () -> draft.line2,
-              v -> draft.line2 = v));
+              "Address line 2", false, TEXT_CHARS_MAX, () -> draft.line2, v -> draft.line2 = v));
     }
     fields.add(new Field("Phone", true, TEXT_CHARS_MAX, () -> draft.phone, v -> draft.phone = v));
     fields.add(new Field("Note", false, NOTE_CHARS_MAX, () -> draft.note, v -> draft.note = v));

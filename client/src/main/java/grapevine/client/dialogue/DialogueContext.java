@@ -5,9 +5,7 @@ import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import java.util.OptionalInt;
 
-/**
- * The objects that all steps of the interactive ordering dialogue share.
- */
+/** The objects that all steps of the interactive ordering dialogue share. */
 record DialogueContext(Connection api, Prompt prompt, Screen screen, OrderDraft draft) {
 
   PromptReply ask(String question, String help) {

@@ -4,9 +4,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Reads the user's input from a terminal with a line editor, or from a pipe. Not thread-safe.
- */
+/** Reads the user's input from a terminal with a line editor, or from a pipe. Not thread-safe. */
 public interface LineSource {
 
   static LineSource of(InputStream input) {
@@ -29,9 +27,7 @@ public interface LineSource {
   /** Whether this source itself prints the question and the typed text. */
   boolean isEditor();
 
-  /**
- * The result of checking for user input while the client is showing live updates.
- */
+  /** The result of checking for user input while the client is showing live updates. */
   enum PendingInput {
     NOTHING,
     HELP,

@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.OptionalInt;
 
 /**
- * Matches the user's input against a numbered list, by number, name or part of a name. If several items match, {@code candidates} lists their names, with the numbers of items that share a name.
+ * Matches the user's input against a numbered list, by number, name or part of a name. If several
+ * items match, {@code candidates} lists their names, with the numbers of items that share a name.
  */
 public record ListSelection(OptionalInt index, List<String> candidates) {
   private static final int CANDIDATES_MAX = 4;

@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * Prints the link to an order's online payment page, and waits while the order is unpaid.
- */
+/** Prints the link to an order's online payment page, and waits while the order is unpaid. */
 public final class OnlinePaymentWaiter {
   private static final int EVENTS_AHEAD_MAX = 100;
   private static final Duration LOOK = Duration.ofMillis(100);

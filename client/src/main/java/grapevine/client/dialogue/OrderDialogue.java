@@ -8,7 +8,8 @@ import grapevine.client.text.Screen;
 import grapevine.ordering.payments.PaymentMethod;
 
 /**
- * The interactive ordering dialogue, from entering a postcode to tracking the order. After a failed request, the user can retry.
+ * The interactive ordering dialogue, from entering a postcode to tracking the order. After a failed
+ * request, the user can retry.
  */
 public final class OrderDialogue {
   private DialogueContext conversation;

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * The order that the user has entered so far. Used only by the dialogue's thread.
- */
+/** The order that the user has entered so far. Used only by the dialogue's thread. */
 final class OrderDraft {
   String postcode;
   final List<Restaurant> restaurants = new ArrayList<>();

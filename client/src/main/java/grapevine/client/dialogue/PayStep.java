@@ -18,12 +18,14 @@ import java.util.Optional;
 record PayStep(DialogueContext conversation) {
 
   DialogueStep run(Order placed) {
-    OnlinePaymentWaiter wait = new OnlinePaymentWaiter(conversation.api(), conversation.screen()::line);
+    OnlinePaymentWaiter wait =
+        new OnlinePaymentWaiter(conversation.api(), conversation.screen()::line);
     conversation.say(
         "The restaurant receives your order once you have paid. Press Enter to pay at the door instead.");
     Order order = wait.await(placed, this::isTyped);
     while (order.isAwaitingPayment()) {
-      List<String> words = new ArrayList<>(PaymentMethodParser.of(conversation.draft().quote.paymentMethods()));
+      List<String> words =
+          new ArrayList<>(PaymentMethodParser.of(conversation.draft().quote.paymentMethods()));
       words.remove(PaymentMethodParser.of(PaymentMethod.ONLINE));
       PromptReply reply =
           conversation.ask(
@@ -48,7 +50,8 @@ record PayStep(DialogueContext conversation) {
   }
 
   private Order atDoor(Order order, String typed) {
-    Optional<PaymentMethod> method = PaymentMethodParser.parse(typed).filter(it -> it != PaymentMethod.ONLINE);
+    Optional<PaymentMethod> method =
+        PaymentMethodParser.parse(typed).filter(it -> it != PaymentMethod.ONLINE);
     if (method.isEmpty()) {
       conversation.say("That payment method is not available at the door.");
       return order;
@@ -75,7 +78,8 @@ record PayStep(DialogueContext conversation) {
 
   private DialogueStep unpaid(Order order) {
     conversation.say(
-        "The order is not paid yet, and will expire unless you pay. To pay: grapevine pay " + order.id());
+        "The order is not paid yet, and will expire unless you pay. To pay: grapevine pay "
+            + order.id());
     conversation.draft().exitCode = ExitCode.FAILED;
     return DialogueStep.LEAVE;
   }

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Parses the names that users type for payment methods: cash, card and online.
- */
+/** Parses the names that users type for payment methods: cash, card and online. */
 public final class PaymentMethodParser {
   public static final String ALL = "cash, card (at the door) or online";
 
@@ -25,7 +23,10 @@ public final class PaymentMethodParser {
 
   /** The words for those of the API's names that this release knows. */
   static List<String> of(List<String> methods) {
-    return methods.stream().flatMap(method -> parse(method).stream()).map(PaymentMethodParser::of).toList();
+    return methods.stream()
+        .flatMap(method -> parse(method).stream())
+        .map(PaymentMethodParser::of)
+        .toList();
   }
 
   static String of(PaymentMethod method) {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks for confirmation and places the order. After an attempt that got no response, the user cannot go back to the basket: a changed basket needs a new idempotency key and could become a second order.
+ * Asks for confirmation and places the order. After an attempt that got no response, the user
+ * cannot go back to the basket: a changed basket needs a new idempotency key and could become a
+ * second order.
  */
 record PlaceOrderStep(DialogueContext conversation) {
 
@@ -66,7 +68,8 @@ record PlaceOrderStep(DialogueContext conversation) {
         return Optional.of(reply);
       }
       Optional<PaymentMethod> method =
-          PaymentMethodParser.parse(reply.text()).filter(it -> words.contains(PaymentMethodParser.of(it)));
+          PaymentMethodParser.parse(reply.text())
+              .filter(it -> words.contains(PaymentMethodParser.of(it)));
       if (method.isPresent() || reply.text().isEmpty()) {
         draft.paymentMethod = method.orElse(null);
         return Optional.empty();
@@ -117,8 +120,11 @@ record PlaceOrderStep(DialogueContext conversation) {
 
   /** After a refusal, shows the bill again, because the price may have changed. */
   private DialogueStep reviewAgain() {
-    PromptReply reply = conversation.ask("Enter to see the bill again", "The price may have changed.");
-    return reply.isText() ? DialogueStep.REVIEW : conversation.backOrLeave(reply, DialogueStep.DETAILS);
+    PromptReply reply =
+        conversation.ask("Enter to see the bill again", "The price may have changed.");
+    return reply.isText()
+        ? DialogueStep.REVIEW
+        : conversation.backOrLeave(reply, DialogueStep.DETAILS);
   }
 
   private DialogueStep leaveOrBack(PromptReply reply) {

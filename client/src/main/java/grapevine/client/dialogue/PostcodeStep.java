@@ -12,8 +12,7 @@ import java.util.List;
 /** Asks for a postcode until restaurants are found near it. */
 record PostcodeStep(DialogueContext conversation) {
   private static final int PREFIX_CHARS_MAX = 8;
-  private static final String HELP =
-      "Type your full postcode, such as DH1 3LE.";
+  private static final String HELP = "Type your full postcode, such as DH1 3LE.";
 
   DialogueStep run() {
     while (true) {
@@ -48,7 +47,11 @@ record PostcodeStep(DialogueContext conversation) {
   private boolean hasRestaurantsNear(String postcode) {
     Restaurant.SearchResults found;
     try {
-      found = conversation.api().send(Requests.restaurants(postcode)).as(Restaurant.SearchResults.class);
+      found =
+          conversation
+              .api()
+              .send(Requests.restaurants(postcode))
+              .as(Restaurant.SearchResults.class);
     } catch (GrapevineException failure) {
       ExitCode kind = ExitCode.of(failure);
       boolean anotherPostcodeHelps =

@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Asks the user one question at a time. The inputs {@code b}, {@code q} and {@code ?} always mean back, quit and help, and this class prints the help itself. It echoes piped input, to keep the transcript readable.
+ * Asks the user one question at a time. The inputs {@code b}, {@code q} and {@code ?} always mean
+ * back, quit and help, and this class prints the help itself. It echoes piped input, to keep the
+ * transcript readable.
  */
 public record Prompt(LineSource input, Screen screen) {
   private static final int ANSWER_WIDTH = 16;

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A prompt's question, with its help text and Tab completions. The answer is saved in the input history only if it has no personal data ({@code isKept}).
+ * A prompt's question, with its help text and Tab completions. The answer is saved in the input
+ * history only if it has no personal data ({@code isKept}).
  */
 public record Question(
     String text, String help, Function<String, List<String>> completions, boolean isKept) {

@@ -11,11 +11,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows each status change of the placed order, until the order is finished or the user presses Enter. The user can then place a new order.
+ * Shows each status change of the placed order, until the order is finished or the user presses
+ * Enter. The user can then place a new order.
  */
 record TrackOrderStep(DialogueContext conversation) {
   private static final String HELP =
-      "Status changes appear here automatically. Press Enter to stop following the" + " order; this does not cancel it, and you can order something else. To cancel" + " the order, use grapevine cancel.";
+      "Status changes appear here automatically. Press Enter to stop following the"
+          + " order; this does not cancel it, and you can order something else. To cancel"
+          + " the order, use grapevine cancel.";
 
   private static final int EVENTS_AHEAD_MAX = 100;
   private static final Duration LOOK = Duration.ofMillis(100);

@@ -2,7 +2,9 @@ package grapevine.client.json;
 
 /**
  * A successful API response, as {@code --json} prints it.
- * @param isReplayed whether an earlier request with the same idempotency key had already applied the write
+ *
+ * @param isReplayed whether an earlier request with the same idempotency key had already applied
+ *     the write
  */
 public record ApiResponse(String json, boolean isReplayed) {
   public <T> T as(Class<T> type) {

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
-/**
- * The lines and amounts that a quote and an order have in common.
- */
+/** The lines and amounts that a quote and an order have in common. */
 public sealed interface Bill permits Quote, Order {
   List<Line> lines();
 
@@ -26,11 +24,12 @@ public sealed interface Bill permits Quote, Order {
   Arrival arrival();
 
   /**
- * One line of a bill: a dish with its choices.
- * @param heading the dish's menu section; empty unless the menu has a second dish with this name
- * @param allergens null if they are not known
- * @param ordered the quantity originally ordered; null unless the kitchen reduced it
- */
+   * One line of a bill: a dish with its choices.
+   *
+   * @param heading the dish's menu section; empty unless the menu has a second dish with this name
+   * @param allergens null if they are not known
+   * @param ordered the quantity originally ordered; null unless the kitchen reduced it
+   */
   record Line(
       String itemId,
       String name,

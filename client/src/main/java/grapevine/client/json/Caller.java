@@ -3,9 +3,7 @@ package grapevine.client.json;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The user that the session belongs to. {@code account} is null for a guest.
- */
+/** The user that the session belongs to. {@code account} is null for a guest. */
 public record Caller(
     String customerId,
     Account account,

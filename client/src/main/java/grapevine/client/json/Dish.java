@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
 /**
- * A dish in a menu response. Customers and the restaurant's owner each receive only some of the fields.
+ * A dish in a menu response. Customers and the restaurant's owner each receive only some of the
+ * fields.
+ *
  * @param portionsLeft null if the restaurant does not count portions
  */
 public record Dish(
@@ -25,8 +27,9 @@ public record Dish(
   public record Option(String name, int min, int max, List<Choice> choices) {}
 
   /**
- * One choice of a dish option. {@code diet} and {@code allergens} are null if the restaurant has not declared them.
- */
+   * One choice of a dish option. {@code diet} and {@code allergens} are null if the restaurant has
+   * not declared them.
+   */
   public record Choice(
       String id,
       String name,

@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Parses JSON responses into records, and writes request bodies. Front ends of other releases send more or fewer fields, so unknown fields are ignored, and a missing string, list or map is empty. Every string passes through {@link TextSanitizer} here, so no caller can forget to sanitize it.
+ * Parses JSON responses into records, and writes request bodies. Front ends of other releases send
+ * more or fewer fields, so unknown fields are ignored, and a missing string, list or map is empty.
+ * Every string passes through {@link TextSanitizer} here, so no caller can forget to sanitize it.
  */
 public final class JsonCodec {
   private static final JsonSetter.Value EMPTY = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);

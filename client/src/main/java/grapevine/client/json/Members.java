@@ -5,8 +5,9 @@ import java.util.List;
 /** The members of the cluster, as the replica manager {@code name} knows them. */
 public record Members(String name, boolean majority, String leader, List<Member> members) {
   /**
- * One member of the cluster. {@code cut} is the number of the member's last record if it is retired, and null otherwise.
- */
+   * One member of the cluster. {@code cut} is the number of the member's last record if it is
+   * retired, and null otherwise.
+   */
   public record Member(
       String name,
       String state,

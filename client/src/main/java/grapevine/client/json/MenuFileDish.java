@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
 /**
- * A dish as read from an imported menu file. {@code allergens} is null if the file does not declare them.
+ * A dish as read from an imported menu file. {@code allergens} is null if the file does not declare
+ * them.
  */
 public record MenuFileDish(
     String section,

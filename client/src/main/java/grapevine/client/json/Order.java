@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An order in an API response. The status is a string, so that a status added by a later release can still be shown.
+ * An order in an API response. The status is a string, so that a status added by a later release
+ * can still be shown.
+ *
  * @param deliverTo null if the user may not see it
  * @param payment null if the order is paid at the door and has no further payment details
  * @param distanceMetres null unless the order is a delivery offer that was filtered by area
@@ -59,17 +61,16 @@ public record Order(
   public record Refund(long pence, String state) {}
 
   /**
- * Distinguishes an empty door note from a missing one. If it is missing, the courier sees the kitchen note instead.
- */
+   * Distinguishes an empty door note from a missing one. If it is missing, the courier sees the
+   * kitchen note instead.
+   */
   public record Notes(Object doorNote) {
     public boolean areTwo() {
       return doorNote != null;
     }
   }
 
-  /**
- * An entry in an order's history: a status change, or a different event such as a hand-over.
- */
+  /** An entry in an order's history: a status change, or a different event such as a hand-over. */
   public record Event(String status, String at, String by, FreeText reason) {}
 
   /** Who gets the order; all fields are empty if that is not known. */

@@ -2,9 +2,7 @@ package grapevine.client.json;
 
 import java.util.List;
 
-/**
- * The price of a basket, and any issues that prevent ordering it.
- */
+/** The price of a basket, and any issues that prevent ordering it. */
 public record Quote(
     List<Line> lines,
     long subtotalPence,

@@ -19,9 +19,7 @@ public record Restaurant(
     long minimumOrderPence,
     List<Integer> etaMinutes,
     boolean degraded) {
-  /**
- * A page of restaurant search results, with the attributions that the data providers require.
- */
+  /** A page of restaurant search results, with the attributions that the data providers require. */
   public record SearchResults(
       List<Restaurant> items,
       String nextCursor,
@@ -30,8 +28,9 @@ public record Restaurant(
       Town elsewhere) {}
 
   /**
- * A town that has demo restaurants. A search suggests one only if no restaurant delivers to the postcode.
- */
+   * A town that has demo restaurants. A search suggests one only if no restaurant delivers to the
+   * postcode.
+   */
   public record Town(String name, String postcode) {
     public String advice() {
       return "The demo has restaurants in " + name + ": try " + postcode + ".";

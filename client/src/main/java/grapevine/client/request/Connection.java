@@ -21,7 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Wraps the client library for the terminal: shows a wait indicator during requests, and returns responses as the client's records. Thread-safe.
+ * Wraps the client library for the terminal: shows a wait indicator during requests, and returns
+ * responses as the client's records. Thread-safe.
  */
 public final class Connection implements AutoCloseable {
   /** A stream sends 1,000 orders of a list at most, and a page has 100. */
@@ -141,9 +142,7 @@ public final class Connection implements AutoCloseable {
         onEnd);
   }
 
-  /**
- * Forwards each update of a subscription, together with whether the list was truncated.
- */
+  /** Forwards each update of a subscription, together with whether the list was truncated. */
   private static final class Listener<T> implements Watcher<T> {
     private final BiConsumer<T, Boolean> onChange;
     private final Runnable onEnd;

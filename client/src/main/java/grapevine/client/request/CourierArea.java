@@ -5,7 +5,9 @@ import grapevine.api.Request;
 import grapevine.client.json.ApiResponse;
 
 /**
- * The area in which a courier works: either a radius around a postcode, or a list of postcode districts.
+ * The area in which a courier works: either a radius around a postcode, or a list of postcode
+ * districts.
+ *
  * @param districts as the user typed them; null if the area is a radius
  */
 public record CourierArea(String postcode, int withinMetres, String districts) {

@@ -18,9 +18,7 @@ public final class Requests {
   /** The largest page size of a list. */
   public static final int PAGE_MAX = 100;
 
-  /**
- * The request body for changing an order's status. Both fields may be null.
- */
+  /** The request body for changing an order's status. Both fields may be null. */
   public record StatusChange(String readyAt, String reason) {
     public static final StatusChange PLAIN = new StatusChange(null, null);
   }
@@ -150,7 +148,8 @@ public final class Requests {
   /** {@code role} is null for a customer. */
   public static Request createAccount(String name, String password, String role) {
     record Account(String name, String password, String role) {}
-    return Request.post("/v1/accounts").withJson(JsonCodec.write(new Account(name, password, role)));
+    return Request.post("/v1/accounts")
+        .withJson(JsonCodec.write(new Account(name, password, role)));
   }
 
   /** {@code text} is null for stars only. */

@@ -4,7 +4,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Finds the user's home directory. It prefers the variable HOME, which users and scripts can set and the JVM ignores.
+ * Finds the user's home directory. It prefers the variable HOME, which users and scripts can set
+ * and the JVM ignores.
  */
 public final class HomeFolder {
   private HomeFolder() {}

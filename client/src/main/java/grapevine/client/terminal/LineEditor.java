@@ -1,7 +1,7 @@
 package grapevine.client.terminal;
 
-import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.dialogue.LineSource;
+import grapevine.client.dialogue.PromptInterrupted;
 import grapevine.client.dialogue.Question;
 import grapevine.client.request.ExitCode;
 import java.io.IOException;
@@ -89,9 +89,7 @@ public final class LineEditor implements LineSource {
     }
   }
 
-  /**
- * An input history that skips numbers and single letters, which are not worth recalling.
- */
+  /** An input history that skips numbers and single letters, which are not worth recalling. */
   private static final class FilteredHistory extends DefaultHistory {
     private static final int CHARS_MIN = 3;
 

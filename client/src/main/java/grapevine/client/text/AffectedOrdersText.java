@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists the existing orders that a changed restaurant setting would no longer allow, and the commands that the owner can use on them.
+ * Lists the existing orders that a changed restaurant setting would no longer allow, and the
+ * commands that the owner can use on them.
  */
 public final class AffectedOrdersText {
   private record AffectedOrders(List<Order> affectedOrders) {}

@@ -8,9 +8,7 @@ import grapevine.client.request.CourierArea;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Formats a courier's area and the distances to the delivery offers in it.
- */
+/** Formats a courier's area and the distances to the delivery offers in it. */
 public final class AreaText {
   private AreaText() {}
 

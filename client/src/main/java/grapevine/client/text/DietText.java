@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Formats the diets and allergens of a dish. An empty allergen list is shown as "none" only if the restaurant has declared that there are none.
+ * Formats the diets and allergens of a dish. An empty allergen list is shown as "none" only if the
+ * restaurant has declared that there are none.
  */
 final class DietText {
   private static final String ASK = "allergens: ask the restaurant";

@@ -3,9 +3,7 @@ package grapevine.client.text;
 import grapevine.client.json.Erasure;
 import java.util.List;
 
-/**
- * Formats the warning shown before a personal data erasure, and the erasure's progress.
- */
+/** Formats the warning shown before a personal data erasure, and the erasure's progress. */
 public final class ErasureText {
   private ErasureText() {}
 
@@ -13,7 +11,9 @@ public final class ErasureText {
   public static List<String> warning(String whose) {
     return List.of(
         "This erases " + whose + ". This cannot be undone. Open orders finish first.",
-        "The erasure removes names, addresses, phone numbers, notes and messages." + " Dishes, amounts and VAT are kept. Backups, printed tickets and copies that" + " others have received are not affected.");
+        "The erasure removes names, addresses, phone numbers, notes and messages."
+            + " Dishes, amounts and VAT are kept. Backups, printed tickets and copies that"
+            + " others have received are not affected.");
   }
 
   public static String progress(Erasure erasure) {

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 
 /**
  * Checks an exercise of course/README.md against the state of the cluster.
+ *
  * @param isSolved whether the cluster is in the state that the exercise asks for
  * @param text describes the result, or the step that is still missing
  */
@@ -34,7 +35,8 @@ public record ExerciseResult(boolean isSolved, String text) {
     }
     String where = "the order is on the disks of " + String.join(", ", holders);
     return dead.isEmpty()
-        ? new ExerciseResult(false, "All replica managers are still responding: kill one. At present " + where + ".")
+        ? new ExerciseResult(
+            false, "All replica managers are still responding: kill one. At present " + where + ".")
         : new ExerciseResult(
             true, String.join(", ", dead) + " is not responding, but " + where + ".");
   }
@@ -52,7 +54,8 @@ public record ExerciseResult(boolean isSolved, String text) {
       }
     }
     return new ExerciseResult(
-        false, "No two replica managers have diverged: in each pair, one has all records of the other.");
+        false,
+        "No two replica managers have diverged: in each pair, one has all records of the other.");
   }
 
   /** 4: causal updates succeed without a majority. */

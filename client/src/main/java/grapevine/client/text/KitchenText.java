@@ -9,8 +9,9 @@ import java.util.Map;
 /** Formats dishes and settings of a restaurant for its owner. */
 public final class KitchenText {
   /**
- * A restaurant's opening periods for each weekday and for special dates. A period is a list of two times.
- */
+   * A restaurant's opening periods for each weekday and for special dates. A period is a list of
+   * two times.
+   */
   public record Hours(
       Map<String, List<List<String>>> hours,
       Map<String, List<List<String>>> dates,

@@ -10,9 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.function.Function;
 
-/**
- * Formats dates and times in the London time zone, because all restaurants are in the UK.
- */
+/** Formats dates and times in the London time zone, because all restaurants are in the UK. */
 public final class LondonTime {
   static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final DateTimeFormatter TODAY = format("HH:mm");

@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Formats the result of a menu import: how the file was read, and which parts were skipped.
- */
+/** Formats the result of a menu import: how the file was read, and which parts were skipped. */
 public final class MenuFileText {
   private static final Map<String, String> REFUSALS =
       Map.of(
@@ -45,9 +43,7 @@ public final class MenuFileText {
           "PRICE_MISSING", "the price is missing",
           "PRICE_UNCLEAR", "the price is unclear");
 
-  /**
- * The response to a menu import or its dry run. Each of the two sets only some of the fields.
- */
+  /** The response to a menu import or its dry run. Each of the two sets only some of the fields. */
   private record MenuFile(
       String refused,
       ImportReport reading,
@@ -73,9 +69,7 @@ public final class MenuFileText {
           "PART",
           "Parts");
 
-  /**
- * The format, sheet and columns that were used to read a menu file.
- */
+  /** The format, sheet and columns that were used to read a menu file. */
   record ImportReport(
       String form,
       String sheet,

@@ -7,15 +7,11 @@ import grapevine.client.json.Page;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats notices, messages and reviews, each as a header line followed by its text.
- */
+/** Formats notices, messages and reviews, each as a header line followed by its text. */
 public final class MessageText {
   public record Notice(String at, String by, FreeText text) {}
 
-  /**
- * A customer's review. {@code answer} is null if the restaurant has not replied.
- */
+  /** A customer's review. {@code answer} is null if the restaurant has not replied. */
   public record Review(String at, String by, int stars, FreeText text, ReviewAnswer answer) {}
 
   public record ReviewAnswer(FreeText text, boolean reviewChanged) {}

@@ -3,9 +3,7 @@ package grapevine.client.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats the hint that shows how to get the next page of a list.
- */
+/** Formats the hint that shows how to get the next page of a list. */
 public final class PageText {
   private PageText() {}
 

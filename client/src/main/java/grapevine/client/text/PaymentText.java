@@ -5,11 +5,10 @@ import grapevine.client.json.Order;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats an order's payment and refunds, and a restaurant's payment methods.
- */
+/** Formats an order's payment and refunds, and a restaurant's payment methods. */
 public final class PaymentText {
-  private record PaymentMethods(List<String> methods, boolean onlinePossible, String whyNotOnline) {}
+  private record PaymentMethods(
+      List<String> methods, boolean onlinePossible, String whyNotOnline) {}
 
   private PaymentText() {}
 
@@ -84,10 +83,12 @@ public final class PaymentText {
             accepted.methods().isEmpty()
                 ? "No payment methods are set. Customers pay at the door."
                 : "Customers pay "
-                    + String.join(" or ", accepted.methods().stream().map(PaymentText::methodText).toList())
+                    + String.join(
+                        " or ", accepted.methods().stream().map(PaymentText::methodText).toList())
                     + "."));
     if (!accepted.onlinePossible()) {
-      lines.addAll(screen.wrap("Online payment is currently unavailable. " + accepted.whyNotOnline()));
+      lines.addAll(
+          screen.wrap("Online payment is currently unavailable. " + accepted.whyNotOnline()));
     }
     return lines;
   }

@@ -3,15 +3,13 @@ package grapevine.client.text;
 import grapevine.api.GrapevineException;
 import grapevine.client.admin.ReplicaAdmin;
 import grapevine.client.json.JsonCodec;
-import grapevine.client.json.TextSanitizer;
 import grapevine.client.json.Quote;
+import grapevine.client.json.TextSanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Formats an API error: its title, its detail, and advice for the user.
- */
+/** Formats an API error: its title, its detail, and advice for the user. */
 public final class ProblemText {
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
@@ -38,7 +36,9 @@ public final class ProblemText {
           Map.entry(
               "NO_REPLICA_AVAILABLE",
               "Nothing was changed. Grapevine is not available at the moment; try again soon."),
-          Map.entry("NOT_COVERED", "Your latest change has not reached this server yet; try again in a moment."),
+          Map.entry(
+              "NOT_COVERED",
+              "Your latest change has not reached this server yet; try again in a moment."),
           Map.entry("NAME_TAKEN", "Choose another name."),
           Map.entry("NAME_INVALID", "Use 2 to 60 letters, digits, spaces and ' - _ . & ( ) ! , +"),
           Map.entry("CLAIM_LOST", "Another courier was faster. Choose another delivery."),
@@ -60,7 +60,8 @@ public final class ProblemText {
               "See who you are with: grapevine whoami; log in with: grapevine login NAME"),
           Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
           Map.entry("SESSION_EXPIRED", "Log in again with: grapevine login NAME"),
-          Map.entry("CREDENTIALS_WRONG", "Check the name and the password, including capital letters."),
+          Map.entry(
+              "CREDENTIALS_WRONG", "Check the name and the password, including capital letters."),
           Map.entry("TOO_MANY_ATTEMPTS", "Wait 15 minutes, then log in again."),
           Map.entry("ACCOUNT_UNKNOWN", "Check the name. Operators can use: grapevine account list"),
           Map.entry(
@@ -72,8 +73,8 @@ public final class ProblemText {
           Map.entry("NOT_AN_ANSWER", "Check the address in --front-end."));
 
   /**
- * The fields that only some API errors have. {@code quote} is null unless the price has changed.
- */
+   * The fields that only some API errors have. {@code quote} is null unless the price has changed.
+   */
   record Details(
       List<Quote.Issue> issues,
       List<SlotText.Slot> slots,
@@ -96,7 +97,10 @@ public final class ProblemText {
     List<String> lines = new ArrayList<>();
     lines.add(
         screen.bad(
-            TextSanitizer.clean(problem.title()) + " (" + TextSanitizer.clean(problem.code()) + ")"));
+            TextSanitizer.clean(problem.title())
+                + " ("
+                + TextSanitizer.clean(problem.code())
+                + ")"));
     if (!problem.detail().isBlank()) {
       lines.addAll(screen.wrap(TextSanitizer.clean(problem.detail())));
     }

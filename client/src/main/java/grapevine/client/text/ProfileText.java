@@ -3,9 +3,7 @@ package grapevine.client.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats a restaurant's profile.
- */
+/** Formats a restaurant's profile. */
 public final class ProfileText {
   public record Profile(
       String restaurantId,

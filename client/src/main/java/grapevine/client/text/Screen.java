@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The client's output. Results go to {@code out} and everything else to {@code err}, so that a pipe receives only results. Colour codes are printed only if {@code colour} is true.
+ * The client's output. Results go to {@code out} and everything else to {@code err}, so that a pipe
+ * receives only results. Colour codes are printed only if {@code colour} is true.
  */
 public record Screen(
     PrintStream out, PrintStream err, int width, boolean colour, String poundSign) {

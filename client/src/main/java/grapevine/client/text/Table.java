@@ -9,7 +9,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Formats rows as a table of a given width, truncating the widest flexible columns first. Truncated text ends in "..". Callers must sanitize the cells with {@link TextSanitizer}.
+ * Formats rows as a table of a given width, truncating the widest flexible columns first. Truncated
+ * text ends in "..". Callers must sanitize the cells with {@link TextSanitizer}.
  */
 public final class Table {
   private static final int FLEXIBLE_MIN = 6;
@@ -19,9 +20,7 @@ public final class Table {
 
   private static final String GAP = "  ";
 
-  /**
- * A table column's heading and layout rules.
- */
+  /** A table column's heading and layout rules. */
   public record Column(String heading, boolean right, boolean flexible, boolean isOptional) {
     public static Column left(String heading) {
       return new Column(heading, false, false, false);

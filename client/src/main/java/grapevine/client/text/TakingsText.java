@@ -7,13 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Formats a restaurant's takings for a range of days.
- */
+/** Formats a restaurant's takings for a range of days. */
 public final class TakingsText {
   /**
- * A restaurant's takings for a range of days. {@code serviceFeePence} and {@code money} are null in responses from earlier releases.
- */
+   * A restaurant's takings for a range of days. {@code serviceFeePence} and {@code money} are null
+   * in responses from earlier releases.
+   */
   private record Takings(
       String from,
       String to,

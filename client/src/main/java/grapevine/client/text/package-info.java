@@ -1,4 +1,2 @@
-/**
- * Formats API responses for a terminal.
- */
+/** Formats API responses for a terminal. */
 package grapevine.client.text;

@@ -5,7 +5,8 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /**
- * Encodes text in the printer's code page. Unprintable characters are dropped, so that text can never act as a printer command.
+ * Encodes text in the printer's code page. Unprintable characters are dropped, so that text can
+ * never act as a printer command.
  */
 final class CodePage {
   static final Charset PAGE_858 = Charset.forName("IBM00858");

@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Gives each dish a label that is unique on a printed ticket. If the printer cannot print a dish's name, or prints two names identically, the label includes the dish's position on the menu: "[dish 3] ????". Choices are numbered in the same way within their dish. A dish that was not on the menu gets the next free number, and numbers never change.
+ * Gives each dish a label that is unique on a printed ticket. If the printer cannot print a dish's
+ * name, or prints two names identically, the label includes the dish's position on the menu: "[dish
+ * 3] ????". Choices are numbered in the same way within their dish. A dish that was not on the menu
+ * gets the next free number, and numbers never change.
  */
 final class DishLabels {
   /** Of dishes, and of the choices of one: far more than a menu has. */
@@ -60,7 +63,8 @@ final class DishLabels {
   }
 
   private NumberedDish learn(String id, String name, String newHeading) {
-    NumberedDish known = dishes.getOrDefault(id, new NumberedDish(dishes.size() + 1, "", "", new ArrayList<>()));
+    NumberedDish known =
+        dishes.getOrDefault(id, new NumberedDish(dishes.size() + 1, "", "", new ArrayList<>()));
     String heading = newHeading.isEmpty() ? known.heading : spelt(newHeading);
     NumberedDish dish = new NumberedDish(known.number, spelt(name), heading, known.choices);
     if (dishes.size() < KNOWN_MAX) {

@@ -4,9 +4,7 @@ import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/**
- * Writes text in ESC/POS, the command language of nearly all thermal printers.
- */
+/** Writes text in ESC/POS, the command language of nearly all thermal printers. */
 final class EscPos {
   /**
    * Resets, leaves the mode for Chinese, and chooses code page 858. Many cheap printers start in
@@ -17,9 +15,7 @@ final class EscPos {
   /** Cuts after four lines, which take the text past the blade. */
   private static final byte[] CUT = {0x1b, 'd', 4, 0x1d, 'V', 1};
 
-  /**
- * The font sizes of a ticket.
- */
+  /** The font sizes of a ticket. */
   enum Size {
     NORMAL(0x00, 1),
     TALL(0x01, 1),

@@ -1,8 +1,6 @@
 package grapevine.client.ticket;
 
-/**
- * The supported paper widths of thermal printers.
- */
+/** The supported paper widths of thermal printers. */
 public enum PaperWidth {
   MM_58(32),
 

@@ -12,9 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * The destination of printed tickets: a network printer, a printer device or a file.
- */
+/** The destination of printed tickets: a network printer, a printer device or a file. */
 public interface PrinterPort {
   /** Hands one ticket over. After a failure, the printer may have a part of it. */
   void send(byte[] ticket) throws IOException;
@@ -58,8 +56,9 @@ public interface PrinterPort {
   }
 
   /**
- * Thrown when the printer resets the connection after the whole ticket was sent. The ticket may have been printed.
- */
+   * Thrown when the printer resets the connection after the whole ticket was sent. The ticket may
+   * have been printed.
+   */
   final class ConnectionReset extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -69,8 +68,9 @@ public interface PrinterPort {
   }
 
   /**
- * A network printer. Each ticket uses a new connection, because many printers accept only one connection and a till may share the printer.
- *
+   * A network printer. Each ticket uses a new connection, because many printers accept only one
+   * connection and a till may share the printer.
+   *
    * @param closeMax how long to wait for the printer to close its end
    */
   record Network(HostPort address, Duration closeMax) implements PrinterPort {
@@ -108,9 +108,7 @@ public interface PrinterPort {
     }
   }
 
-  /**
- * A printer device, or a file that tickets are written to.
- */
+  /** A printer device, or a file that tickets are written to. */
   record Local(Path path) implements PrinterPort {
     @Override
     public void send(byte[] ticket) throws IOException {

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Sends tickets to a printer in order, on its own thread. While the printer is unavailable, tickets are queued and the cook sees a warning. Thread-safe.
+ * Sends tickets to a printer in order, on its own thread. While the printer is unavailable, tickets
+ * are queued and the cook sees a warning. Thread-safe.
  */
 public final class TicketPrinter implements AutoCloseable {
   private static final int WAITING_MAX = 1_000;

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lays out an order's printed tickets. The kitchen ticket has large text and no dish prices; the bag ticket has prices. One instance makes all tickets of a live view, on one thread at a time.
+ * Lays out an order's printed tickets. The kitchen ticket has large text and no dish prices; the
+ * bag ticket has prices. One instance makes all tickets of a live view, on one thread at a time.
  */
 public final class TicketRenderer {
   private final PaperWidth roll;
@@ -123,7 +124,9 @@ public final class TicketRenderer {
       paper.line(
           Size.NORMAL,
           true,
-          "Some characters could not be printed. Read " + OrderText.number(order) + " on the screen.");
+          "Some characters could not be printed. Read "
+              + OrderText.number(order)
+              + " on the screen.");
     }
     return paper.cut();
   }

@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/**
- * Any generated command argument is either accepted or rejected with a readable message.
- */
+/** Any generated command argument is either accepted or rejected with a readable message. */
 class GeneratedArgumentsTest {
   private static final int ROUNDS = 1_500;
   private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds data that is in an earlier response but missing from a later one. New fields and appended items are not losses.
+ * Finds data that is in an earlier response but missing from a later one. New fields and appended
+ * items are not losses.
  */
 final class DataLossFinder {
   /** Fields that depend on the time of day or on the state of the cluster. */

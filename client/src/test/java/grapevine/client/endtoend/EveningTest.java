@@ -25,11 +25,17 @@ class EveningTest {
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 3, 2)) {
 
       Screen screen = new Screen(out, out, 100, false, "\u00a3");
-      new DemoScenario(new InProcessCluster(cluster, folder.resolve("people")), screen, Duration.ZERO)
+      new DemoScenario(
+              new InProcessCluster(cluster, folder.resolve("people")), screen, Duration.ZERO)
           .tell();
     }
     assertThat(told.toString(StandardCharsets.UTF_8))
-        .contains("One order", "rm2", "is killed", "is waiting for her", "nothing lost, nothing duplicated")
+        .contains(
+            "One order",
+            "rm2",
+            "is killed",
+            "is waiting for her",
+            "nothing lost, nothing duplicated")
         .doesNotContain("(her device)");
   }
 

@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.Postcode;
 import grapevine.replica.provider.Example;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;

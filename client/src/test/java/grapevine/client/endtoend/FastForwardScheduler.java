@@ -11,9 +11,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * A real scheduler whose clock a test can advance. Its executors still run in real time.
- */
+/** A real scheduler whose clock a test can advance. Its executors still run in real time. */
 final class FastForwardScheduler implements Scheduler, HostClock {
   private final Scheduler real;
   private final Supplier<Duration> lead;

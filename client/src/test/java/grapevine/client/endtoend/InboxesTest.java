@@ -47,7 +47,9 @@ class InboxesTest {
     try (LiveStream one =
             owner.through(fe2).watch(WatchTarget.orders(basket.restaurantId(), orders.seen::add));
         LiveStream two =
-            rival.through(fe2).watch(WatchTarget.offers(offers.seen::add), WatchTarget.claimed(own -> {}));
+            rival
+                .through(fe2)
+                .watch(WatchTarget.offers(offers.seen::add), WatchTarget.claimed(own -> {}));
         LiveStream three =
             courier
                 .through(fe2)

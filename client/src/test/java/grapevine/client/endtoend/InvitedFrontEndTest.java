@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The invitation commands, which let a front end run without the cluster key.
- */
+/** The invitation commands, which let a front end run without the cluster key. */
 class InvitedFrontEndTest {
 
   @TempDir private Path folder;

@@ -161,7 +161,10 @@ class LaunchTest {
 
   private static int eventsDelivered(String standIn, String key) {
     String status =
-        PlainHttp.send(PlainHttp.request(standIn + "/control/status").header("Authorization", "Bearer " + key)).body();
+        PlainHttp.send(
+                PlainHttp.request(standIn + "/control/status")
+                    .header("Authorization", "Bearer " + key))
+            .body();
     return Json.read(status, JsonNode.class).at("/events/delivered").asInt();
   }
 

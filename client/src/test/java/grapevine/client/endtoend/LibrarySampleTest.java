@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the client library's sample project, which users copy.
- */
+/** Runs the client library's sample project, which users copy. */
 class LibrarySampleTest {
   private static final Path LIBRARY = Path.of("../api");
   private static final Path SAMPLE = LIBRARY.resolve("sample/src/main/java/sample/OrderLunch.java");

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The live views of kitchens and couriers, against a real cluster.
- */
+/** The live views of kitchens and couriers, against a real cluster. */
 class LiveViewsTest {
   private static final String DURHAM = "DH1 3LE";
   private static final String NEWCASTLE = "NE1 7RU";

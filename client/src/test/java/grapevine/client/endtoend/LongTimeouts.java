@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings with long timeouts, so that a stalled test machine only delays a call. With the default settings, a stall of half a second can leave an order on one disk or get it rejected. Timeouts that only cause a retry are unchanged, so fail-over is as fast as usual.
+ * Settings with long timeouts, so that a stalled test machine only delays a call. With the default
+ * settings, a stall of half a second can leave an order on one disk or get it rejected. Timeouts
+ * that only cause a retry are unchanged, so fail-over is as fast as usual.
  */
 final class LongTimeouts {
   /** Less than the time after which a front end closes an idle connection. */

@@ -92,7 +92,8 @@ class MetricsTest {
       assertThat(refused.statusCode()).isEqualTo(401);
       assertThat(refused.headers().firstValue("WWW-Authenticate")).contains("Bearer");
       assertThat(refused.body()).doesNotContain("grapevine_");
-      assertThat(PlainHttp.send(request(process).header("Authorization", "Bearer wrong")).statusCode())
+      assertThat(
+              PlainHttp.send(request(process).header("Authorization", "Bearer wrong")).statusCode())
           .isEqualTo(401);
     }
   }
@@ -117,7 +118,8 @@ class MetricsTest {
 
   private String scrape(String process) {
     HttpResponse<String> answer =
-        PlainHttp.send(request(process).header("Authorization", RunningCluster.KEY.linkAuthorization()));
+        PlainHttp.send(
+            request(process).header("Authorization", RunningCluster.KEY.linkAuthorization()));
     assertThat(answer.statusCode()).isEqualTo(200);
     assertThat(answer.headers().firstValue("Content-Type").orElseThrow())
         .startsWith("text/plain; version=0.0.4");

@@ -26,7 +26,9 @@ import okhttp3.MediaType;
 import okhttp3.RequestBody;
 
 /**
- * A user whose data was stored by an old release, with the responses that the user received at the time. It uses plain paths and JSON, like a program written for that release. {@link Customer} is unsuitable, because it changes with the client.
+ * A user whose data was stored by an old release, with the responses that the user received at the
+ * time. It uses plain paths and JSON, like a program written for that release. {@link Customer} is
+ * unsuitable, because it changes with the client.
  */
 final class OldReleaseUser {
 
@@ -55,9 +57,11 @@ final class OldReleaseUser {
   }
 
   /** Restores a user from what {@link #kept} returned, and logs in again. */
-  static OldReleaseUser of(String name, JsonNode kept, String frontEnd, Path folder) throws IOException {
+  static OldReleaseUser of(String name, JsonNode kept, String frontEnd, Path folder)
+      throws IOException {
     Files.writeString(folder.resolve(name + ".json"), kept.path("session").toString());
-    OldReleaseUser resident = new OldReleaseUser(name, kept.path("password").textValue(), frontEnd, folder);
+    OldReleaseUser resident =
+        new OldReleaseUser(name, kept.path("password").textValue(), frontEnd, folder);
     for (Map.Entry<String, JsonNode> seen : kept.path("saw").properties()) {
       resident.saw.put(seen.getKey(), seen.getValue());
     }

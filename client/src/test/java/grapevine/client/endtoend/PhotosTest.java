@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Photos survive the loss of a disk, a member or the whole cluster.
- */
+/** Photos survive the loss of a disk, a member or the whole cluster. */
 class PhotosTest {
   private static final String BURGER = "/v1/restaurants/dh1-3le-burger";
   private static final List<String> MEMBERS = List.of("rm1", "rm2", "rm3");
@@ -70,7 +68,8 @@ class PhotosTest {
       assertThat(refused.body()).contains("not saved", "two servers");
 
       Files.delete(obstacle);
-      String picture = Json.read(PlainHttp.send(upload).body(), JsonNode.class).path("picture").asText();
+      String picture =
+          Json.read(PlainHttp.send(upload).body(), JsonNode.class).path("picture").asText();
       assertThat(file("old", "rm1", picture)).exists();
       assertThat(file("old", "rm2", picture)).exists();
     }
@@ -122,7 +121,8 @@ class PhotosTest {
   }
 
   private OldReleaseUser operator(RunningCluster cluster) {
-    OldReleaseUser boss = new OldReleaseUser("boss", "correct horse battery", cluster.frontEnd(1), folder);
+    OldReleaseUser boss =
+        new OldReleaseUser("boss", "correct horse battery", cluster.frontEnd(1), folder);
     boss.signUp("OPERATOR", RunningCluster.KEY.linkCredential());
     return boss;
   }
@@ -144,10 +144,11 @@ class PhotosTest {
   }
 
   private static int retire(RunningCluster cluster, String name) {
-    return PlainHttp.send(PlainHttp.request(cluster.replica("rm2") + "/admin/retire")
-            .header("Authorization", RunningCluster.KEY.linkAuthorization())
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"%s\"}".formatted(name))))
+    return PlainHttp.send(
+            PlainHttp.request(cluster.replica("rm2") + "/admin/retire")
+                .header("Authorization", RunningCluster.KEY.linkAuthorization())
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"%s\"}".formatted(name))))
         .statusCode();
   }
 

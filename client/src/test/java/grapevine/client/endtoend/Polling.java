@@ -4,9 +4,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/**
- * Polls for conditions that depend on real sockets, disks and processes.
- */
+/** Polls for conditions that depend on real sockets, disks and processes. */
 final class Polling {
   /** Only a broken product uses this up. It is no check of speed. */
   static final Duration PATIENCE = Duration.ofMinutes(1);

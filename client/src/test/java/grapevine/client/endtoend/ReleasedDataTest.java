@@ -80,14 +80,16 @@ class ReleasedDataTest {
       // Some replica managers may have been behind when the cluster was stopped.
       new Customer(folder.resolve("operator.json")).awaitConvergence(frontEnd);
       for (Map.Entry<String, JsonNode> person : people.properties()) {
-        OldReleaseUser resident = OldReleaseUser.of(person.getKey(), person.getValue(), frontEnd, folder);
+        OldReleaseUser resident =
+            OldReleaseUser.of(person.getKey(), person.getValue(), frontEnd, folder);
         assertThat(resident.saw()).isNotEmpty();
         resident
             .saw()
             .forEach(
                 (path, seen) ->
                     losses.addAll(
-                        DataLossFinder.between(seen, resident.get(path), person.getKey() + ": " + path)));
+                        DataLossFinder.between(
+                            seen, resident.get(path), person.getKey() + ": " + path)));
       }
       for (String photo : photosIn(people)) {
         if (PlainHttp.get(frontEnd + photo + "/small").statusCode() != 200) {

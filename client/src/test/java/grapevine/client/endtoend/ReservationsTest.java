@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real replica managers release reserved portions automatically, but only when all of them know the reason.
+ * Real replica managers release reserved portions automatically, but only when all of them know the
+ * reason.
  */
 class ReservationsTest {
   @TempDir static Path folder;

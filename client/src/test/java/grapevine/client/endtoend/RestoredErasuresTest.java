@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * R30: restoring an older backup with a newer erasure list repeats the erasures.
- */
+/** R30: restoring an older backup with a newer erasure list repeats the erasures. */
 class RestoredErasuresTest {
   private static final String[] ERASED = {"Zyxwv Erased", "07700900111"};
   private static final String[] KEPT = {"Qponm Kept", "07700900222"};

@@ -9,10 +9,10 @@ import grapevine.api.internal.Answer;
 import grapevine.common.Json;
 import grapevine.database.ClusterRestore;
 import grapevine.protocol.MemberId;
-import grapevine.standin.StripeOperation;
-import grapevine.standin.WebhookEventSender;
 import grapevine.standin.Payment;
+import grapevine.standin.StripeOperation;
 import grapevine.standin.StripeStandIn;
+import grapevine.standin.WebhookEventSender;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -178,7 +178,11 @@ class RestoredMoneyTest {
   }
 
   private List<Long> writes() {
-    return Stream.of(StripeOperation.OPEN, StripeOperation.CAPTURE, StripeOperation.CANCEL, StripeOperation.REFUND)
+    return Stream.of(
+            StripeOperation.OPEN,
+            StripeOperation.CAPTURE,
+            StripeOperation.CANCEL,
+            StripeOperation.REFUND)
         .map(stripe.faults()::count)
         .toList();
   }

@@ -3,16 +3,16 @@ package grapevine.client.endtoend;
 import static grapevine.client.endtoend.Polling.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.tls.ClusterTls;
-import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.client.admin.BackupFile;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.net.AddressRange;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.ThreadScheduler;
+import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.NetworkReplicaLinks;
 import grapevine.frontend.http.AccessSettings;
@@ -486,7 +486,9 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             proxies,
             isPlayground,
             stripe == null ? StripeEvents.NONE : new StripeEvents(List.of(stripe.webhookSecret()))),
-        isPlayground ? FrontEndSettings.standard(names, fanOut) : LongTimeouts.frontEnd(names, fanOut),
+        isPlayground
+            ? FrontEndSettings.standard(names, fanOut)
+            : LongTimeouts.frontEnd(names, fanOut),
         new NetworkReplicaLinks(name, addresses, own, limit -> LongTimeouts.CALL_MAX),
         own,
         new FastForwardScheduler(name, () -> frontEndsLead, checksStreams));

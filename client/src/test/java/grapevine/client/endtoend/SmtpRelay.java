@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A proxy between the members and a mail server. It stalls the first mail just before its final dot, and reports which member was sending it.
+ * A proxy between the members and a mail server. It stalls the first mail just before its final
+ * dot, and reports which member was sending it.
  */
 final class SmtpRelay implements Closeable {
   private final int serverPort;

@@ -36,7 +36,8 @@ import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
 
 /**
- * A demo restaurant with the real outbox, Stripe's library and the Stripe stand-in, all in the front end's virtual time. The stand-in's events are queued until the test delivers them.
+ * A demo restaurant with the real outbox, Stripe's library and the Stripe stand-in, all in the
+ * front end's virtual time. The stand-in's events are queued until the test delivers them.
  */
 final class StripeShop implements AutoCloseable {
   static final long PENCE = 2035;
@@ -70,7 +71,8 @@ final class StripeShop implements AutoCloseable {
     relay.start(InetAddress.getLoopbackAddress(), 0);
     stripe.events().sendTo(List.of(relay.url("/").uri()));
     var provider =
-        new StripeProvider(new StripeCredentials(KEY, stripe.url()), RunningFrontEnd.KEY.clusterId());
+        new StripeProvider(
+            new StripeCredentials(KEY, stripe.url()), RunningFrontEnd.KEY.clusterId());
     frontEnd.cluster().raiseLevel();
     outbox =
         frontEnd

@@ -72,7 +72,8 @@ class TwoFrontEndsTest {
           CompletableFuture.supplyAsync(
               () -> http.post(url, body, "Idempotency-Key", "key-at-once"), customers));
     }
-    List<CheckedHttp.CheckedResponse> answers = tries.stream().map(CompletableFuture::join).toList();
+    List<CheckedHttp.CheckedResponse> answers =
+        tries.stream().map(CompletableFuture::join).toList();
     customers.shutdown();
     CheckedHttp.CheckedResponse first = answers.get(0);
     assertThat(answers).allMatch(answer -> answer.status() == 201 || answer.status() == 200);

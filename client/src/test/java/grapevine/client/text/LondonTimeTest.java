@@ -6,9 +6,7 @@ import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Times are shown in London time, whatever the machine's time zone.
- */
+/** Times are shown in London time, whatever the machine's time zone. */
 class LondonTimeTest {
   @ParameterizedTest
   @CsvSource({

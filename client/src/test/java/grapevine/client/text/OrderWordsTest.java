@@ -12,9 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * The terminal describes orders and restaurants accurately and in everyday words.
- */
+/** The terminal describes orders and restaurants accurately and in everyday words. */
 class OrderWordsTest {
   private static final PrintStream NOWHERE =
       new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Dish;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Order;
 import grapevine.common.Json;
 import java.nio.charset.Charset;

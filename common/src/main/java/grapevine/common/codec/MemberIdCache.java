@@ -4,8 +4,10 @@ import grapevine.protocol.MemberId;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * A cache of recently decoded member ids, keyed by their encoded bytes. Every message contains the same few member ids, and reusing one object for each makes decoding and comparing them cheap. The cache has a fixed size, so a new id may evict an older one. Names with non-ASCII characters always miss the cache. Thread-safe: a race costs at
- * most one more object.
+ * A cache of recently decoded member ids, keyed by their encoded bytes. Every message contains the
+ * same few member ids, and reusing one object for each makes decoding and comparing them cheap. The
+ * cache has a fixed size, so a new id may evict an older one. Names with non-ASCII characters
+ * always miss the cache. Thread-safe: a race costs at most one more object.
  */
 final class MemberIdCache {
   private static final int PLACES = 256;

@@ -1,7 +1,8 @@
 package grapevine.common.codec;
 
 /**
- * The size limits of the binary encoding. The writer and the reader use the same limits, so every message that can be written can also be read.
+ * The size limits of the binary encoding. The writer and the reader use the same limits, so every
+ * message that can be written can also be read.
  */
 public final class WireLimits {
   public static final int MEMBERS_MAX = 256;

@@ -22,7 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decodes the output of one {@link WireWriter}. A value that its constructor would reject is reported as a malformed message.
+ * Decodes the output of one {@link WireWriter}. A value that its constructor would reject is
+ * reported as a malformed message.
  */
 public final class WireReader {
   private static final int DOT_BYTES_MIN = 2;
@@ -74,7 +75,8 @@ public final class WireReader {
     for (int i = 0; i < size; i++) {
       timestampMembers[i] = readMember();
       if (i > 0 && timestampMembers[i - 1].compareTo(timestampMembers[i]) >= 0) {
-        throw new MalformedMessageException("the members of a timestamp are not in ascending order");
+        throw new MalformedMessageException(
+            "the members of a timestamp are not in ascending order");
       }
       counts[i] = readPositive();
     }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The messages that wait to be sent over one connection, already encoded into frames. The queue's total size is limited. Only one frame is in flight at a time, and messages that are queued in the meantime go into the next frame. Thread-safe.
+ * The messages that wait to be sent over one connection, already encoded into frames. The queue's
+ * total size is limited. Only one frame is in flight at a time, and messages that are queued in the
+ * meantime go into the next frame. Thread-safe.
  */
 final class FrameQueue {
   private final int bytesMax;

@@ -54,7 +54,9 @@ public final class LinkCodec {
     for (int count = 0; count < messages.size(); count++) {
       if (!add(frame, count, messages.get(count))) {
         throw new IllegalArgumentException(
-            "a frame can have at most " + FRAME_BYTES_MAX + " bytes: split these messages into several frames");
+            "a frame can have at most "
+                + FRAME_BYTES_MAX
+                + " bytes: split these messages into several frames");
       }
     }
     return frame.toBytes();

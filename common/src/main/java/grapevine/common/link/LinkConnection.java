@@ -19,7 +19,8 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 import org.eclipse.jetty.websocket.api.exceptions.UpgradeException;
 
 /**
- * One attempt of a {@link LinkClient} to open a link, and the resulting connection. An instance is never reused.
+ * One attempt of a {@link LinkClient} to open a link, and the resulting connection. An instance is
+ * never reused.
  *
  * <p>Any thread may notice that the connection has ended, but a sending thread never calls {@code
  * closed}: a sender must not wait for a callback. The lock puts the callbacks in order, and none
@@ -109,7 +110,8 @@ public final class LinkConnection implements Session.Listener.AutoDemanding {
       return;
     }
     sender =
-        new LinkSender(opened, dialler.counters(), LinkClient.OUTBOUND_BYTES_MAX, new SendListener());
+        new LinkSender(
+            opened, dialler.counters(), LinkClient.OUTBOUND_BYTES_MAX, new SendListener());
     isHeard = true;
     underLock(
         () -> {

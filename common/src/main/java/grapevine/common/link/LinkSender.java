@@ -8,7 +8,8 @@ import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 
 /**
- * The sending half of a connection, the same at both ends. If no frame is in flight, the sending thread writes to the socket directly. Otherwise its messages are batched into the next frame, so
+ * The sending half of a connection, the same at both ends. If no frame is in flight, the sending
+ * thread writes to the socket directly. Otherwise its messages are batched into the next frame, so
  * that frames grow with the load. Thread-safe; never blocks.
  */
 public final class LinkSender {

@@ -6,7 +6,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that Jetty uses for links. In practice a single thread waits for the sockets and handles incoming frames. That thread also runs the tasks that Jetty would normally hand to another thread, because link handlers never block, and waking a thread costs more than handling a frame.
+ * The threads that Jetty uses for links. In practice a single thread waits for the sockets and
+ * handles incoming frames. That thread also runs the tasks that Jetty would normally hand to
+ * another thread, because link handlers never block, and waking a thread costs more than handling a
+ * frame.
  */
 public final class LinkThreads implements Executor {
   private static final int THREADS_MAX = 16;

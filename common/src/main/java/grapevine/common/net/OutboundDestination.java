@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The destination of a user-supplied URL, such as a webhook's. This class never does a DNS lookup, so the caller must supply the IP addresses of the host.
+ * The destination of a user-supplied URL, such as a webhook's. This class never does a DNS lookup,
+ * so the caller must supply the IP addresses of the host.
  *
  * @param host in lower case; an address has one spelling, without brackets
  */

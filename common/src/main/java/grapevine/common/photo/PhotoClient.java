@@ -1,7 +1,7 @@
 package grapevine.common.photo;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
 import java.io.IOException;

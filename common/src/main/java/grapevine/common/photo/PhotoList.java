@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The photos that one member knows of, by their hashes. A GET of {@link PhotoBlob#PATH} returns this list.
+ * The photos that one member knows of, by their hashes. A GET of {@link PhotoBlob#PATH} returns
+ * this list.
  *
  * @param used on its disk, and used by its state
  * @param missing used by its state, but not on its disk, or damaged

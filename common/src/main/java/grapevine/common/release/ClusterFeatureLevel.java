@@ -6,7 +6,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 
 /**
- * Keeps the feature level that the cluster has agreed on, as far as this process knows, and the highest level that the process itself supports. The agreed level only rises. Thread-safe.
+ * Keeps the feature level that the cluster has agreed on, as far as this process knows, and the
+ * highest level that the process itself supports. The agreed level only rises. Thread-safe.
  */
 public final class ClusterFeatureLevel {
   private final int known;

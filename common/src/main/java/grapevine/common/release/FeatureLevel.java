@@ -1,19 +1,27 @@
 package grapevine.common.release;
 
 /**
- * A feature level is a number that determines which data formats and messages processes may use. A process of this release supports all levels up to {@link #KNOWN}. The cluster agrees on a level that all its processes support, and no process writes or sends anything that needs a higher level (R26).
+ * A feature level is a number that determines which data formats and messages processes may use. A
+ * process of this release supports all levels up to {@link #KNOWN}. The cluster agrees on a level
+ * that all its processes support, and no process writes or sends anything that needs a higher level
+ * (R26).
  *
  * <ul>
  *   <li>1: the first release. Its processes do not report their level.
  *   <li>5: the second release. Processes report their release and level, encrypt all connections,
- *       and can be invited and have their certificates revoked. Restaurants have profiles, whole menus, special dates,
- *       fees by distance and limits for each quarter of an hour. Orders have times and notes, may
- *       be for later, and can be shortened. Vouchers may be limited for each customer. Texts are
- *       measured in characters as people count them.
- *   <li>6: the third release. It adds online payments, erasure of personal data, webhooks, mail, push and shops. Deliveries name their pick-up address; front ends read watched data in batches; order lines have headings; orders release their reservations; dashes in voucher codes are ignored; restaurants need no position. Accounts have approvals, jobs and one-time
+ *       and can be invited and have their certificates revoked. Restaurants have profiles, whole
+ *       menus, special dates, fees by distance and limits for each quarter of an hour. Orders have
+ *       times and notes, may be for later, and can be shortened. Vouchers may be limited for each
+ *       customer. Texts are measured in characters as people count them.
+ *   <li>6: the third release. It adds online payments, erasure of personal data, webhooks, mail,
+ *       push and shops. Deliveries name their pick-up address; front ends read watched data in
+ *       batches; order lines have headings; orders release their reservations; dashes in voucher
+ *       codes are ignored; restaurants need no position. Accounts have approvals, jobs and one-time
  *       links. There are settings, the office, own drivers, notes for the door, telephone orders
  *       and answers to reviews.
- *   <li>7: the fourth release. Notifications are sent from a saved cursor, the outbox keeps only its last batch, the second copy of a query is delayed so that it can be cancelled, and a change of e-mail address invalidates password reset links.
+ *   <li>7: the fourth release. Notifications are sent from a saved cursor, the outbox keeps only
+ *       its last batch, the second copy of a query is delayed so that it can be cancelled, and a
+ *       change of e-mail address invalidates password reset links.
  * </ul>
  */
 public final class FeatureLevel {

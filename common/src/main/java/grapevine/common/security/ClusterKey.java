@@ -23,7 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The secret that all processes of a cluster share. The cluster key is never used directly. A separate key is derived from it for each purpose, so that a leaked key is useless for any other purpose.
+ * The secret that all processes of a cluster share. The cluster key is never used directly. A
+ * separate key is derived from it for each purpose, so that a leaked key is useless for any other
+ * purpose.
  */
 public final class ClusterKey {
   public static final int KEY_BYTES_MIN = 16;
@@ -90,8 +92,8 @@ public final class ClusterKey {
 
   /**
    * Reads a key from a file: hex digits, or any text, of at least {@value #KEY_BYTES_MIN} bytes.
-   * White space around it is ignored. A file with the {@linkplain ProcessCredentials key of a process} is
-   * read, too.
+   * White space around it is ignored. A file with the {@linkplain ProcessCredentials key of a
+   * process} is read, too.
    */
   public static ClusterKey read(Path file) throws IOException {
     byte[] content;

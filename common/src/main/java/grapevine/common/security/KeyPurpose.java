@@ -4,7 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The purposes for which keys are derived from the cluster key. Each purpose's text is an input to the key derivation, so it must never change.
+ * The purposes for which keys are derived from the cluster key. Each purpose's text is an input to
+ * the key derivation, so it must never change.
  */
 public enum KeyPurpose {
   AUTHORITY("grapevine/authority/1"),

@@ -1,7 +1,7 @@
 package grapevine.common.security;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The credentials that an invited process has instead of the cluster key: its own certificate, and only the keys
- * that its role needs. These credentials cannot be used to act as another process or as an operator.
+ * The credentials that an invited process has instead of the cluster key: its own certificate, and
+ * only the keys that its role needs. These credentials cannot be used to act as another process or
+ * as an operator.
  *
  * @param process whom it is for, such as "front end fe3"
  * @param linkDigest verifies the credential of operators, but does not reveal it
@@ -54,7 +55,8 @@ public record ProcessCredentials(
     try {
       return Json.read(text, ProcessCredentials.class);
     } catch (InvalidJsonException e) {
-      throw new IllegalArgumentException("the file is not a valid process key: " + e.getMessage(), e);
+      throw new IllegalArgumentException(
+          "the file is not a valid process key: " + e.getMessage(), e);
     }
   }
 

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads a file of secrets, in the forms in which editors and shells save text. Error messages never quote the file's content. */
+/**
+ * Reads a file of secrets, in the forms in which editors and shells save text. Error messages never
+ * quote the file's content.
+ */
 public final class SecretFile {
   private static final int BYTES_MAX = 16_384;
   private static final Pattern SECRET_AS_NAME = Pattern.compile("(?:[srp]k_(?:test|live)|whsec)_");

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Signs and verifies causal tokens as clients carry them (R4): base64url of version, cluster id,
- * expiry, token and a MAC over all of it. Tokens are signed but not encrypted, so a client can read its own token. Thread-safe.
+ * expiry, token and a MAC over all of it. Tokens are signed but not encrypted, so a client can read
+ * its own token. Thread-safe.
  */
 public final class TokenSigner {
   public static final int TEXT_LENGTH_MAX = 8192;

@@ -7,7 +7,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Runs a job repeatedly with a pause between runs. Waking the job ends the pause early. Thread-safe. */
+/**
+ * Runs a job repeatedly with a pause between runs. Waking the job ends the pause early.
+ * Thread-safe.
+ */
 final class RepeatingJob {
   private final String name;
   private final ScheduledExecutorService executor;
@@ -19,7 +22,8 @@ final class RepeatingJob {
   private long scheduled;
   private boolean isWoken;
 
-  RepeatingJob(String name, ScheduledExecutorService executor, PacedJob job, Duration afterFailure) {
+  RepeatingJob(
+      String name, ScheduledExecutorService executor, PacedJob job, Duration afterFailure) {
     this.name = name;
     this.executor = executor;
     this.job = job;

@@ -23,7 +23,9 @@ import okhttp3.tls.Certificates;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Verifies the certificates of a cluster's processes, and signs them if this process has the cluster key. The authority's signing key is derived from the cluster key. So every process with the cluster key can act as the same certificate authority, independently of the others.
+ * Verifies the certificates of a cluster's processes, and signs them if this process has the
+ * cluster key. The authority's signing key is derived from the cluster key. So every process with
+ * the cluster key can act as the same certificate authority, independently of the others.
  */
 final class CertificateAuthority {
   /** A certificate is replaced after half of this time. */
@@ -130,7 +132,8 @@ final class CertificateAuthority {
       throw new CertificateException(
           "the certificate of the process is not valid at "
               + now
-              + ": compare the clocks of both machines, or invite it again if it has" + " been down for a long time");
+              + ": compare the clocks of both machines, or invite it again if it has"
+              + " been down for a long time");
     }
     return named(shown)
         .orElseThrow(() -> new CertificateException("the certificate does not name a process"));

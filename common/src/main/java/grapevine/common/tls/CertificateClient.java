@@ -1,8 +1,8 @@
 package grapevine.common.tls;
 
 import grapevine.common.HostPort;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.security.ProcessCredentials;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +15,10 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import okhttp3.tls.HeldCertificate;
 
-/** Asks a replica manager to sign the certificate of this process. The call blocks until the response arrives. */
+/**
+ * Asks a replica manager to sign the certificate of this process. The call blocks until the
+ * response arrives.
+ */
 public final class CertificateClient {
   private static final int CONNECT_MILLIS = 3_000;
   private static final int ANSWER_MILLIS = 10_000;
@@ -39,7 +42,8 @@ public final class CertificateClient {
    */
   public static ProcessCredentials first(HostPort replicaManager, String code) throws IOException {
     String fingerprint = Invitation.parse(code).fingerprint();
-    return ask(replicaManager, ClusterTls.context(null, new InvitationTrustManager(fingerprint)), code);
+    return ask(
+        replicaManager, ClusterTls.context(null, new InvitationTrustManager(fingerprint)), code);
   }
 
   /** The next key of a process that has shown the one before. */
@@ -76,7 +80,8 @@ public final class CertificateClient {
           return Json.read(answer, ProcessCredentials.class).with(pair.privateKeyPkcs8Pem());
         }
         String detail = Json.mapper().readTree(answer).path("detail").asText();
-        throw new Refused(detail.isEmpty() ? "the replica manager answered with status " + status : detail);
+        throw new Refused(
+            detail.isEmpty() ? "the replica manager answered with status " + status : detail);
       }
     } catch (InvalidJsonException e) {
       throw new IOException("the replica manager sent an invalid response: " + e.getMessage(), e);
@@ -98,7 +103,8 @@ public final class CertificateClient {
       if (chain == null
           || chain.length < 2
           || !Invitation.fingerprint(chain[1].getPublicKey()).equals(fingerprint)) {
-        throw new CertificateException("the server does not belong to the cluster that issued this invitation");
+        throw new CertificateException(
+            "the server does not belong to the cluster that issued this invitation");
       }
       CertificateAuthority authority = CertificateAuthority.of(chain[1]);
       new ClusterTrustManager(authority, System::currentTimeMillis, address -> null, process -> 0)

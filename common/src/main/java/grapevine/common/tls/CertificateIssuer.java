@@ -17,7 +17,9 @@ import java.util.function.LongSupplier;
 import okhttp3.tls.Certificates;
 
 /**
- * Signs certificates for invited processes, in a replica manager that has the cluster key. A process needs an invitation to get its first certificate, and its current certificate to get a renewal.
+ * Signs certificates for invited processes, in a replica manager that has the cluster key. A
+ * process needs an invitation to get its first certificate, and its current certificate to get a
+ * renewal.
  */
 public final class CertificateIssuer {
   /** Where replica managers are asked. */
@@ -39,7 +41,8 @@ public final class CertificateIssuer {
   public CertificateIssuer(ClusterKey key, ClusterTls tls, LongSupplier nowMillis) {
     this.key = key;
     this.authority = CertificateAuthority.of(key);
-    this.check = new ClusterTrustManager(authority, nowMillis, address -> null, tls::retiredAtMillis);
+    this.check =
+        new ClusterTrustManager(authority, nowMillis, address -> null, tls::retiredAtMillis);
     this.nowMillis = nowMillis;
   }
 
@@ -53,7 +56,8 @@ public final class CertificateIssuer {
    *
    * @param shown the caller's certificates; empty if it has none yet
    */
-  public ProcessCredentials answer(Request request, X509Certificate[] shown) throws CertificateException {
+  public ProcessCredentials answer(Request request, X509Certificate[] shown)
+      throws CertificateException {
     if (request.code() == null) {
       ProcessIdentity identity = check.identify(shown);
       long invitedAtMillis = CertificateAuthority.invitedAtMillis(shown[0]);
@@ -84,7 +88,8 @@ public final class CertificateIssuer {
     return invitation;
   }
 
-  private ProcessCredentials signed(String publicKey, ProcessIdentity identity, long invitedAtMillis)
+  private ProcessCredentials signed(
+      String publicKey, ProcessIdentity identity, long invitedAtMillis)
       throws CertificateException {
     Set<KeyPurpose> purposes =
         identity.role() == Role.FRONT_END

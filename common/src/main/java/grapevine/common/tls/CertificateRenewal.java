@@ -13,7 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the certificate of an invited process halfway through the certificate's lifetime, and saves the new one in the process's key file. Does nothing in a process that has the cluster key.
+ * Renews the certificate of an invited process halfway through the certificate's lifetime, and
+ * saves the new one in the process's key file. Does nothing in a process that has the cluster key.
  */
 public final class CertificateRenewal {
   private static final Duration PAUSE = Duration.ofHours(1);
@@ -75,7 +76,8 @@ public final class CertificateRenewal {
       }
       LOG.info("the certificate of {} was renewed", tls.me());
     } catch (IOException e) {
-      LOG.warn("cannot write {}, so this process will use its old certificate after a restart", file, e);
+      LOG.warn(
+          "cannot write {}, so this process will use its old certificate after a restart", file, e);
     }
   }
 }

@@ -21,7 +21,11 @@ import javax.net.ssl.X509TrustManager;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Encrypts the connections between one process and the others, and authenticates the process to them. Releases before feature level {@value #LEVEL} do not support TLS. Until the cluster agrees on that level, connections to those releases are unencrypted, and the cluster's credential is enough. A cluster key that is {@linkplain ClusterKey#isEncrypted marked as encrypted} forbids unencrypted connections from the start. Thread-safe.
+ * Encrypts the connections between one process and the others, and authenticates the process to
+ * them. Releases before feature level {@value #LEVEL} do not support TLS. Until the cluster agrees
+ * on that level, connections to those releases are unencrypted, and the cluster's credential is
+ * enough. A cluster key that is {@linkplain ClusterKey#isEncrypted marked as encrypted} forbids
+ * unencrypted connections from the start. Thread-safe.
  */
 public final class ClusterTls {
   /** From this feature level on, processes refuse connections that are not encrypted. */
@@ -56,7 +60,8 @@ public final class ClusterTls {
     this(key, me, level, Boolean.getBoolean(PLAIN));
   }
 
-  private ClusterTls(ClusterKey key, ProcessIdentity me, ClusterFeatureLevel level, boolean isPlain) {
+  private ClusterTls(
+      ClusterKey key, ProcessIdentity me, ClusterFeatureLevel level, boolean isPlain) {
     this.key = key;
     this.me = me;
     this.level = level;
@@ -66,7 +71,8 @@ public final class ClusterTls {
     own = new OwnCertificate(authority, me, System::currentTimeMillis);
     invited.ifPresent(this::renewed);
     check =
-        new ClusterTrustManager(authority, System::currentTimeMillis, expected::get, this::retiredAtMillis);
+        new ClusterTrustManager(
+            authority, System::currentTimeMillis, expected::get, this::retiredAtMillis);
     context = context(own, check);
   }
 

@@ -48,8 +48,7 @@ final class ClusterTrustManager extends ServerTrustManager {
   void requireNotRetired(ProcessIdentity identity, long invitedAtMillis)
       throws CertificateException {
     if (invitedAtMillis > 0 && invitedAtMillis <= retiredAtMillis.applyAsLong(identity)) {
-      throw new CertificateException(
-          identity + " was retired: to bring it back, invite it again");
+      throw new CertificateException(identity + " was retired: to bring it back, invite it again");
     }
   }
 

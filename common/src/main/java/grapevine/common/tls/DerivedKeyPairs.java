@@ -17,7 +17,10 @@ import java.security.spec.EllipticCurve;
 import java.util.List;
 import javax.crypto.KeyAgreement;
 
-/** Derives a P-256 key pair from a secret, so that every process with that secret gets the same pair. */
+/**
+ * Derives a P-256 key pair from a secret, so that every process with that secret gets the same
+ * pair.
+ */
 final class DerivedKeyPairs {
   private static final String CURVE = "secp256r1";
 

@@ -12,9 +12,10 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A short-lived code that allows one process to join the cluster. An operator creates the invitation with the cluster key,
- * and types its code on the machine of the new process. The code is the base64url encoding of role, time, lifetime, the
- * fingerprint of the cluster's authority, name, and a MAC over all of it.
+ * A short-lived code that allows one process to join the cluster. An operator creates the
+ * invitation with the cluster key, and types its code on the machine of the new process. The code
+ * is the base64url encoding of role, time, lifetime, the fingerprint of the cluster's authority,
+ * name, and a MAC over all of it.
  *
  * @param fingerprint by which the new process knows the replica managers of its cluster
  */
@@ -38,7 +39,9 @@ public record Invitation(
             .put(identity.role() == Role.REPLICA_MANAGER ? REPLICA_MANAGER : FRONT_END)
             .putLong(nowMillis)
             .putInt(Math.toIntExact(lifetime.toMinutes()))
-            .put(fingerprintBytes(CertificateAuthority.of(key.requireWhole()).certificate().getPublicKey()))
+            .put(
+                fingerprintBytes(
+                    CertificateAuthority.of(key.requireWhole()).certificate().getPublicKey()))
             .put(name)
             .array();
     return key.keyFor(KeyPurpose.INVITATION).sign(text, MAC_BYTES);

@@ -6,7 +6,9 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.util.Map;
 
-/** Computes the public key that belongs to a private key, because the JDK has no method for that. */
+/**
+ * Computes the public key that belongs to a private key, because the JDK has no method for that.
+ */
 public final class KeyPairs {
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");

@@ -13,7 +13,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Presents this process's certificate and the authority's certificate on new TLS connections. A process with the cluster key renews its own certificate halfway through the certificate's lifetime. An invited process {@linkplain #show gets} its new certificate from a replica manager.
+ * Presents this process's certificate and the authority's certificate on new TLS connections. A
+ * process with the cluster key renews its own certificate halfway through the certificate's
+ * lifetime. An invited process {@linkplain #show gets} its new certificate from a replica manager.
  */
 final class OwnCertificate extends X509ExtendedKeyManager {
   private static final String KEY_TYPE = "EC";
@@ -101,6 +103,7 @@ final class OwnCertificate extends X509ExtendedKeyManager {
             ? 0
             : held.certificate().getNotAfter().toInstant().toEpochMilli()
                 - CertificateAuthority.LIFETIME_MILLIS;
-    return Math.abs(nowMillis.getAsLong() - issuedMillis) > CertificateAuthority.LIFETIME_MILLIS / 2;
+    return Math.abs(nowMillis.getAsLong() - issuedMillis)
+        > CertificateAuthority.LIFETIME_MILLIS / 2;
   }
 }

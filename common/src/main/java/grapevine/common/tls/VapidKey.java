@@ -9,8 +9,9 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The key that identifies the cluster to browser push services (RFC 8292). Each push subscription is tied to this key. The key is derived from the cluster key, so it is the same in every process, even after a restore.
- * Thread-safe.
+ * The key that identifies the cluster to browser push services (RFC 8292). Each push subscription
+ * is tied to this key. The key is derived from the cluster key, so it is the same in every process,
+ * even after a restore. Thread-safe.
  */
 public final class VapidKey {
   private final ClusterKey clusterKey;

@@ -45,7 +45,8 @@ public final class ProtocolValues {
       case 1 -> new LinkMessage.Call(call());
       case 2 -> new LinkMessage.Reply(reply());
       case 3 ->
-          new LinkMessage.Status(pick(WireEnumCodes.STATUSES), report(), several(3, this::frontEnd));
+          new LinkMessage.Status(
+              pick(WireEnumCodes.STATUSES), report(), several(3, this::frontEnd));
       case 4 -> frontEnd();
       case 5 -> new LinkMessage.Consensus(member(), member(), payload());
       case 6 -> new LinkMessage.Watch(random.nextBoolean());

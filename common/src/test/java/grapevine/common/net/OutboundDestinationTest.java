@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Only texts and bytes are looked at here. No name is resolved, and nothing is called. */
 class OutboundDestinationTest {
-  private static final OutboundDestination TILL = OutboundDestination.ofUrl("https://till.example/orders");
+  private static final OutboundDestination TILL =
+      OutboundDestination.ofUrl("https://till.example/orders");
 
   @Test
   void special_addresses_are_not_public_in_any_form() throws UnknownHostException {
@@ -62,7 +63,9 @@ class OutboundDestinationTest {
             "https://[::1]:8/")) {
       OutboundDestination to = OutboundDestination.ofUrl(url);
       assertThat(to.refusal(List.of())).as(url).isPresent();
-      assertThat(to.refusal(List.of(OutboundDestination.exception(to.hostAndPort())))).as(url).isEmpty();
+      assertThat(to.refusal(List.of(OutboundDestination.exception(to.hostAndPort()))))
+          .as(url)
+          .isEmpty();
     }
     assertThat(OutboundDestination.ofUrl("HTTPS://Till.Example").refusal(List.of())).isEmpty();
   }

@@ -107,7 +107,8 @@ class ClusterKeyTest {
     assertThat(part.isLinkCredential(whole.linkCredential())).isTrue();
     assertThat(part.isMetricsAuthorization("Bearer " + whole.metricsCredential())).isTrue();
     String guest = new GuestIdSigner(whole).sign("g");
-    assertThat(new GuestIdSigner(part).verify(guest)).isEqualTo(new GuestIdSigner(whole).verify(guest));
+    assertThat(new GuestIdSigner(part).verify(guest))
+        .isEqualTo(new GuestIdSigner(whole).verify(guest));
     assertThatIllegalArgumentException()
         .isThrownBy(part::linkCredential)
         .withMessageContaining("front end fe3");

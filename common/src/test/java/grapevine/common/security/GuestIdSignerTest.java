@@ -43,7 +43,8 @@ class GuestIdSignerTest {
     String caller = signer.callerOf("7700900123");
     assertThat(new GuestIdSigner(ClusterKey.of("the key of this cluster")).callerOf("7700900123"))
         .isEqualTo(caller);
-    assertThat(new GuestIdSigner(ClusterKey.of("the key of another cluster")).callerOf("7700900123"))
+    assertThat(
+            new GuestIdSigner(ClusterKey.of("the key of another cluster")).callerOf("7700900123"))
         .isNotEqualTo(caller);
     assertThat(signer.callerOf("7700900456")).isNotEqualTo(caller);
     assertThat(signer.guestOf("7700900123")).doesNotContain(caller.substring(2));

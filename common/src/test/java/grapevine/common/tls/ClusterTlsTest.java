@@ -87,7 +87,8 @@ class ClusterTlsTest {
     assertThat(rm1.isRequired()).isFalse();
     rm1.level().learn(ClusterTls.LEVEL);
     assertThat(rm1.isRequired()).isTrue();
-    assertThat(new ClusterTls(KEY, rm1.me(), new ClusterFeatureLevel(ClusterTls.LEVEL - 1)).isUsed())
+    assertThat(
+            new ClusterTls(KEY, rm1.me(), new ClusterFeatureLevel(ClusterTls.LEVEL - 1)).isUsed())
         .isFalse();
   }
 

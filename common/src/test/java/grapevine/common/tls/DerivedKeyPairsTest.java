@@ -31,7 +31,8 @@ class DerivedKeyPairsTest {
     for (int i = 0; i < 256; i += 15) {
       byte[] secret = new byte[32];
       Arrays.fill(secret, (byte) i);
-      assertThat(DerivedKeyPairs.of(secret).getPublic()).isEqualTo(DerivedKeyPairs.of(secret).getPublic());
+      assertThat(DerivedKeyPairs.of(secret).getPublic())
+          .isEqualTo(DerivedKeyPairs.of(secret).getPublic());
     }
   }
 }

@@ -27,7 +27,9 @@ class ReplicaConnectionsTest {
   void a_call_is_encrypted_and_needs_no_credential() throws Exception {
     ClusterTls rm1 =
         new ClusterTls(
-            KEY, ProcessIdentity.replicaManager("rm1"), new ClusterFeatureLevel(FeatureLevel.KNOWN));
+            KEY,
+            ProcessIdentity.replicaManager("rm1"),
+            new ClusterFeatureLevel(FeatureLevel.KNOWN));
     try (MockWebServer server = new MockWebServer()) {
       server.useHttps(rm1.context().getSocketFactory());
       URI url = start(server);

@@ -6,8 +6,8 @@ import java.util.List;
  * The identity with which a generated request is sent.
  *
  * @param headers that identify the caller; none for a guest
- * @param writes false for callers with so many permissions that their writes could change the orders of
- *     others, which must stay as they are
+ * @param writes false for callers with so many permissions that their writes could change the
+ *     orders of others, which must stay as they are
  */
 public record Caller(String name, List<String> headers, boolean writes) {
   public Caller {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts the responses to generated requests, and keeps the requests that got a wrong response. Thread-safe. */
+/**
+ * Counts the responses to generated requests, and keeps the requests that got a wrong response.
+ * Thread-safe.
+ */
 public final class FuzzReport {
   private static final int WRONG_MAX = 20;
   private static final int SLOWEST = 5;

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** A few recent strings from the cluster's responses, for each field name. Without them, almost no generated request would refer to an existing order or dish. Thread-safe. */
+/**
+ * A few recent strings from the cluster's responses, for each field name. Without them, almost no
+ * generated request would refer to an existing order or dish. Thread-safe.
+ */
 final class KnownValues {
   private static final int KEPT = 64;
   private static final int CHARS_MAX = 400;

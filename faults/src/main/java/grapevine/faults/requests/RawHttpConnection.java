@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One HTTP/1.1 connection to a front end, which sends raw bytes without validating them. Not thread-safe. */
+/**
+ * One HTTP/1.1 connection to a front end, which sends raw bytes without validating them. Not
+ * thread-safe.
+ */
 final class RawHttpConnection implements Closeable {
   private static final int LINE_BYTES_MAX = 64 * 1024;
   private static final int BODY_BYTES_MAX = 64 << 20;

@@ -13,7 +13,11 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates requests from the OpenAPI contract. Half of them are valid according to the contract. Their headers are always well-formed HTTP and their length is correct, so each must get a response. */
+/**
+ * Generates requests from the OpenAPI contract. Half of them are valid according to the contract.
+ * Their headers are always well-formed HTTP and their length is correct, so each must get a
+ * response.
+ */
 final class RequestGenerator {
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
   private static final byte[] MENU =
@@ -134,7 +138,11 @@ final class RequestGenerator {
       }
     }
     return wrongPart == 1 && random.nextInt(4) == 0
-        ? target.append(before).append(encoded(SchemaValueGenerator.odd(random))).append("=%ff").toString()
+        ? target
+            .append(before)
+            .append(encoded(SchemaValueGenerator.odd(random)))
+            .append("=%ff")
+            .toString()
         : target.toString();
   }
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Generates JSON values that match a schema of the OpenAPI contract, and values that almost match it. */
+/**
+ * Generates JSON values that match a schema of the OpenAPI contract, and values that almost match
+ * it.
+ */
 final class SchemaValueGenerator {
   private static final int DEPTH_MAX = 8;
   private static final int ITEMS_MAX = 3;

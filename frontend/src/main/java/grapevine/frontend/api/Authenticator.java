@@ -15,7 +15,11 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Identifies the sender of a request: a guest by a signed id, or an account by its session. The client stores these credentials and sends them with each request; a guest who has logged in sends both. */
+/**
+ * Identifies the sender of a request: a guest by a signed id, or an account by its session. The
+ * client stores these credentials and sends them with each request; a guest who has logged in sends
+ * both.
+ */
 public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
   static final String GUEST = "Grapevine-Guest";
   public static final Duration COOKIE_LIFE = Duration.ofDays(365);

@@ -9,7 +9,10 @@ import grapevine.protocol.Payload;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Caches the response bodies that were rendered from the cluster's answers. Rendering is slow, and the same answer always produces the same body. Thread-safe. */
+/**
+ * Caches the response bodies that were rendered from the cluster's answers. Rendering is slow, and
+ * the same answer always produces the same body. Thread-safe.
+ */
 public final class BodyCache<A extends Answer> {
   static final int BODIES_MAX = 4_096;
 

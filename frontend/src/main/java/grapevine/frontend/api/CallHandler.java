@@ -17,7 +17,11 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Wraps the endpoints that call the cluster. Before the endpoint runs, this class identifies the sender and checks the session and the causal token. Afterwards it adds the guest id and the new token to the response, whether the request succeeded or was refused. */
+/**
+ * Wraps the endpoints that call the cluster. Before the endpoint runs, this class identifies the
+ * sender and checks the session and the causal token. Afterwards it adds the guest id and the new
+ * token to the response, whether the request succeeded or was refused.
+ */
 public final class CallHandler {
   private final FrontEndLoop loop;
   private final Authenticator authenticator;

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the traces of the cluster calls of one request and summarises them in the X-Grapevine-Trace header. */
+/**
+ * Collects the traces of the cluster calls of one request and summarises them in the
+ * X-Grapevine-Trace header.
+ */
 final class CallTraces {
   static final String HEADER = "X-Grapevine-Trace";
 

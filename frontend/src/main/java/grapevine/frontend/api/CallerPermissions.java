@@ -8,7 +8,10 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import java.util.concurrent.CompletableFuture;
 
-/** Checks that the caller has an account or a required role. The response is 401 if the caller is not logged in, and 403 if the account lacks the permission. */
+/**
+ * Checks that the caller has an account or a required role. The response is 401 if the caller is
+ * not logged in, and 403 if the account lacks the permission.
+ */
 public final class CallerPermissions {
   private CallerPermissions() {}
 

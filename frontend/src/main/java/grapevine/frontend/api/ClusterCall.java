@@ -1,9 +1,8 @@
 package grapevine.frontend.api;
 
-import grapevine.ordering.places.PlaceQuery;
 import grapevine.common.Hash128;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.cluster.ClusterView;
@@ -20,6 +19,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.places.PlaceQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
@@ -37,7 +37,11 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The context of one API request: it identifies the sender, and sends the request's queries and updates to the cluster. Each call uses the causal token returned by the previous call, so it sees that call's result. Only one call runs at a time, so there are no locks. */
+/**
+ * The context of one API request: it identifies the sender, and sends the request's queries and
+ * updates to the cluster. Each call uses the causal token returned by the previous call, so it sees
+ * that call's result. Only one call runs at a time, so there are no locks.
+ */
 public final class ClusterCall {
   /** A new cluster takes about six seconds. */
   private static final int RISE_SECONDS_MAX = 8;
@@ -220,7 +224,9 @@ public final class ClusterCall {
    * @param otherwise makes the body from any other answer, or refuses
    */
   public CompletableFuture<byte[]> askUnread(
-      Query<?> query, AnswerUnwrapper wrapped, Function<QueryResult<Answer>, CompletableFuture<?>> otherwise) {
+      Query<?> query,
+      AnswerUnwrapper wrapped,
+      Function<QueryResult<Answer>, CompletableFuture<?>> otherwise) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenCompose(
             completion -> {
@@ -287,7 +293,8 @@ public final class ClusterCall {
   /**
    * Makes a forced update, which gets its place in the forced sequence. A refusal is also a result.
    */
-  public CompletableFuture<ForcedOutcome> force(Hash128 callId, Hash128 requestHash, Operation operation) {
+  public CompletableFuture<ForcedOutcome> force(
+      Hash128 callId, Hash128 requestHash, Operation operation) {
     if (operation.level() > level()) {
       return whenReadable(operation).thenCompose(ready -> force(callId, requestHash, operation));
     }
@@ -389,7 +396,8 @@ public final class ClusterCall {
 
   /** Refuses the request unless this is the answer that the query is declared to get. */
   @SuppressWarnings("unchecked") // The cluster gives every query its own kind of answer.
-  public static <A extends Answer> QueryResult<A> understood(Query<A> query, QueryResult<Answer> seen) {
+  public static <A extends Answer> QueryResult<A> understood(
+      Query<A> query, QueryResult<Answer> seen) {
     Answer answer = seen.plain();
     if (answer instanceof Answer.NotFound missing) {
       throw Problem.of(codeOr(missing.code(), ProblemCode.NOT_FOUND), missing.detail()).refused();

@@ -4,7 +4,9 @@ import java.time.Duration;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
-/** Builds cookies that scripts cannot read and that browsers do not send with other sites' forms. */
+/**
+ * Builds cookies that scripts cannot read and that browsers do not send with other sites' forms.
+ */
 final class Cookies {
   private Cookies() {}
 

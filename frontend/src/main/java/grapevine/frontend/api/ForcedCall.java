@@ -7,7 +7,10 @@ import grapevine.ordering.Operation;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Submits a forced update (one that all replica managers apply in the same order) for a request. If the cluster rejects the update, this class turns the rejection into an error response. */
+/**
+ * Submits a forced update (one that all replica managers apply in the same order) for a request. If
+ * the cluster rejects the update, this class turns the rejection into an error response.
+ */
 public final class ForcedCall {
   /** The refusals that need no detail. Strangers must not learn which courier has a claim. */
   private static final Map<Class<? extends ForcedResult>, ProblemCode> CODES =
@@ -55,7 +58,9 @@ public final class ForcedCall {
           ProblemCode.PRICE_CHANGED, "The voucher's discount has changed. Ask for a new quote.");
     }
     if (result instanceof ForcedResult.PasswordChanged) {
-      return Problem.of(ProblemCode.CREDENTIALS_WRONG, "The password has just been changed. Log in with the new password.");
+      return Problem.of(
+          ProblemCode.CREDENTIALS_WRONG,
+          "The password has just been changed. Log in with the new password.");
     }
     // Not the client's fault: replica manager and front end run different releases.
     throw new IllegalStateException("a forced update was decided as " + result);

@@ -5,7 +5,10 @@ import grapevine.frontend.http.ProblemCode;
 import java.util.List;
 import java.util.UUID;
 
-/** The key by which a client identifies one write. A request with the same key from the same customer is a retry of that write. */
+/**
+ * The key by which a client identifies one write. A request with the same key from the same
+ * customer is a retry of that write.
+ */
 public record IdempotencyKey(String text) {
   private static final String HEADER = "Idempotency-Key";
   private static final int CHARS_MAX = 128;

@@ -9,7 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Parses JSON request bodies. A body must have a JSON content type, be valid UTF-8 (a byte order mark is allowed), and contain no unknown fields. Its strings are cleaned by {@link JsonSanitizer}. */
+/**
+ * Parses JSON request bodies. A body must have a JSON content type, be valid UTF-8 (a byte order
+ * mark is allowed), and contain no unknown fields. Its strings are cleaned by {@link
+ * JsonSanitizer}.
+ */
 public final class JsonBody {
   private static final String USUAL_MEDIA_TYPE = "application/json";
   private static final Pattern MEDIA_TYPE =

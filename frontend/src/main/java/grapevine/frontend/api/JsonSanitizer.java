@@ -10,7 +10,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Set;
 
-/** Copies a JSON request body and {@link TextCleaner cleans} every string in it, because JSON escapes can produce control characters and unpaired surrogates. Endpoints therefore never see such characters. */
+/**
+ * Copies a JSON request body and {@link TextCleaner cleans} every string in it, because JSON
+ * escapes can produce control characters and unpaired surrogates. Endpoints therefore never see
+ * such characters.
+ */
 final class JsonSanitizer {
   /** The fields that people write in several lines. All others have one line. */
   private static final Set<String> OF_LINES =

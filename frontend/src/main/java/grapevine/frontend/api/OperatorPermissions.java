@@ -8,7 +8,11 @@ import grapevine.ordering.accounts.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Checks that the caller is an operator: either an account with the operator role, or a client that sends the cluster's credential, which is needed to create the first operator. The credential has its own header, because {@code Authorization} carries the session. */
+/**
+ * Checks that the caller is an operator: either an account with the operator role, or a client that
+ * sends the cluster's credential, which is needed to create the first operator. The credential has
+ * its own header, because {@code Authorization} carries the session.
+ */
 public record OperatorPermissions(ClusterKey key) {
   static final String HEADER = "Grapevine-Credential";
 
@@ -40,7 +44,9 @@ public record OperatorPermissions(ClusterKey key) {
     Optional<String> credential = call.request().header(HEADER);
     if (credential.isPresent() && !key.isLinkCredential(credential.get().strip())) {
       throw ProblemCode.CREDENTIAL_REQUIRED.refused(
-          "The credential in " + HEADER + " is wrong. Run ./grapevine credential to print the correct one.");
+          "The credential in "
+              + HEADER
+              + " is wrong. Run ./grapevine credential to print the correct one.");
     }
     credential.ifPresent(right -> call.admitCredential());
     return credential.isPresent();

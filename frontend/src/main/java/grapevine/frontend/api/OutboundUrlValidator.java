@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Validates a URL that a user wants the cluster to call, such as a webhook's, so that the user learns of a mistake early. The code that sends to the URL checks it again on each call, and also resolves the host name. */
+/**
+ * Validates a URL that a user wants the cluster to call, such as a webhook's, so that the user
+ * learns of a mistake early. The code that sends to the URL checks it again on each call, and also
+ * resolves the host name.
+ */
 public final class OutboundUrlValidator {
   private OutboundUrlValidator() {}
 

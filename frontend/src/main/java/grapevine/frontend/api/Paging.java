@@ -3,7 +3,10 @@ package grapevine.frontend.api;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.Query;
 
-/** Reads the pagination parameters, {@code limit} and {@code cursor}. The front end treats cursors as opaque; the replica managers validate them. */
+/**
+ * Reads the pagination parameters, {@code limit} and {@code cursor}. The front end treats cursors
+ * as opaque; the replica managers validate them.
+ */
 public final class Paging {
   private Paging() {}
 

@@ -6,7 +6,10 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.text.TextCleaner;
 
-/** Reads the id in a URL path. A malformed id is reported as not found, without a call to the cluster. */
+/**
+ * Reads the id in a URL path. A malformed id is reported as not found, without a call to the
+ * cluster.
+ */
 public final class PathIds {
   private PathIds() {}
 

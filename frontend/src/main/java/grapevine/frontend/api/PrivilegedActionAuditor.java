@@ -7,17 +7,20 @@ import grapevine.frontend.http.ExceptionMapper;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.RequestRefused;
-import grapevine.ordering.audit.AuditedActions;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.office.RecordDataExport;
+import grapevine.ordering.audit.AuditedActions;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.office.RecordDataExport;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Records privileged actions in the audit log. {@link ClusterCall#force} passes every forced update through this class, so no endpoint can forget to audit one. */
+/**
+ * Records privileged actions in the audit log. {@link ClusterCall#force} passes every forced update
+ * through this class, so no endpoint can forget to audit one.
+ */
 public final class PrivilegedActionAuditor {
   private PrivilegedActionAuditor() {}
 
@@ -51,7 +54,8 @@ public final class PrivilegedActionAuditor {
   private static ClusterCall.ForcedOutcome refuseRead(Throwable failure) {
     Problem problem = ExceptionMapper.toProblem(failure);
     throw problem.code() == ProblemCode.OUTCOME_UNKNOWN
-        ? ProblemCode.NO_MAJORITY.refused("The export could not be confirmed in the audit log. Try again.")
+        ? ProblemCode.NO_MAJORITY.refused(
+            "The export could not be confirmed in the audit log. Try again.")
         : new RequestRefused(problem);
   }
 

@@ -10,7 +10,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** Checks that a signed session is still valid, since the user may have logged out or the account may have been deleted, and loads the account's current permissions. Results are cached for a few seconds, but changes made through this front end take effect here immediately. Thread-safe. */
+/**
+ * Checks that a signed session is still valid, since the user may have logged out or the account
+ * may have been deleted, and loads the account's current permissions. Results are cached for a few
+ * seconds, but changes made through this front end take effect here immediately. Thread-safe.
+ */
 public final class SessionChecks {
   static final long AGE_MILLIS_MAX = 5_000;
   static final int ENTRIES_MAX = 10_000;

@@ -5,7 +5,10 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Converts a vector timestamp to a map keyed by the names of the replica managers. Two members with the same name are distinguished by their incarnation. */
+/**
+ * Converts a vector timestamp to a map keyed by the names of the replica managers. Two members with
+ * the same name are distinguished by their incarnation.
+ */
 public final class TimestampsByMemberName {
   private static final String FORCED = "F";
 

@@ -10,7 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
 
-/** A static file for browsers, kept both plain and compressed. Browsers must revalidate a cached copy before using it, so that a page never mixes files from two releases. */
+/**
+ * A static file for browsers, kept both plain and compressed. Browsers must revalidate a cached
+ * copy before using it, so that a page never mixes files from two releases.
+ */
 public final class WebFile {
   static final String HTML = "text/html; charset=utf-8";
 

@@ -12,7 +12,10 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** A thread pool for CPU-heavy work, so that this work never delays orders. Tasks run in arrival order; when the queue is full, new tasks are rejected immediately. Thread-safe. */
+/**
+ * A thread pool for CPU-heavy work, so that this work never delays orders. Tasks run in arrival
+ * order; when the queue is full, new tasks are rejected immediately. Thread-safe.
+ */
 public final class WorkerPool {
   /** Pages and the terminal client have given up long before, and the connection is closed. */
   static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);

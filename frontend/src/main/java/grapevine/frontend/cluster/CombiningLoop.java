@@ -14,13 +14,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Decides which thread runs the next iteration (turn) of an event loop; only one thread runs it at a time. A thread that submits an input normally runs the turn itself, because waking a different thread costs more than processing most inputs. Under load, the loop's own thread runs all turns, at the rate set by {@link LoopPacer}. That thread also runs a turn that is due without any input. */
+/**
+ * Decides which thread runs the next iteration (turn) of an event loop; only one thread runs it at
+ * a time. A thread that submits an input normally runs the turn itself, because waking a different
+ * thread costs more than processing most inputs. Under load, the loop's own thread runs all turns,
+ * at the rate set by {@link LoopPacer}. That thread also runs a turn that is due without any input.
+ */
 final class CombiningLoop implements AutoCloseable {
   private static final int INPUTS_MAX = 16_384;
   private static final int BATCH_MAX = 1024;
   private static final long FULL_WAIT_MILLIS = 100;
 
-  /** The work done in one iteration of the loop. Only one thread calls it at a time, and that thread sees the writes of earlier iterations. */
+  /**
+   * The work done in one iteration of the loop. Only one thread calls it at a time, and that thread
+   * sees the writes of earlier iterations.
+   */
   interface Loop {
     /**
      * Handles the inputs and whatever else is due. Returns when the next turn is due without an

@@ -6,7 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Collects the futures that one iteration of the event loop completes and passes them to the executor in batches, because waking a thread costs more than completing one call. Used only by the loop's thread. */
+/**
+ * Collects the futures that one iteration of the event loop completes and passes them to the
+ * executor in batches, because waking a thread costs more than completing one call. Used only by
+ * the loop's thread.
+ */
 final class CompletionBatcher {
   /** A larger group would delay the last answers in it. */
   private static final int HANDED_OVER_MAX = 16;

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Tracks the front ends that each replica manager reports as connected. When the link to a replica manager closes, its reports are dropped. Used only by the event loop's thread. */
+/**
+ * Tracks the front ends that each replica manager reports as connected. When the link to a replica
+ * manager closes, its reports are dropped. Used only by the event loop's thread.
+ */
 final class FrontEndDirectory {
   private static final int SHOWN_MAX = 64;
 

@@ -20,7 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Stores and reads photos over HTTP, separately from the protocol's connections, so that an order never waits behind a photo. A new photo is sent to all reachable replica managers. A read tries them one after the other. */
+/**
+ * Stores and reads photos over HTTP, separately from the protocol's connections, so that an order
+ * never waits behind a photo. A new photo is sent to all reachable replica managers. A read tries
+ * them one after the other.
+ */
 record HttpPhotoStore(
     ReplicaLinks cluster, ReplicaHttpClient port, Supplier<CompletableFuture<ClusterView>> view)
     implements PhotoStore {
@@ -142,7 +146,8 @@ record HttpPhotoStore(
         isDiskFull = true;
       } else if (answer.status() == 200) {
         PhotoBlob.UploadReceipt stored =
-            Json.read(answer.body().getBytes(StandardCharsets.UTF_8), PhotoBlob.UploadReceipt.class);
+            Json.read(
+                answer.body().getBytes(StandardCharsets.UTF_8), PhotoBlob.UploadReceipt.class);
         disks.add(stored.member());
         if (disks.size() >= Math.min(DISKS, stored.members())) {
           done.complete(hash);

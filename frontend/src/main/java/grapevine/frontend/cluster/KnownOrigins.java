@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** The web origins of the cluster's front ends, in the form that browsers send. A failed front end stays listed for a day, because pages loaded from it are still open and must be able to call a different front end. Thread-safe. */
+/**
+ * The web origins of the cluster's front ends, in the form that browsers send. A failed front end
+ * stays listed for a day, because pages loaded from it are still open and must be able to call a
+ * different front end. Thread-safe.
+ */
 final class KnownOrigins {
   static final int KNOWN_MAX = 256;
   static final long LIFE_NANOS = 24L * 60 * 60 * 1_000_000_000;

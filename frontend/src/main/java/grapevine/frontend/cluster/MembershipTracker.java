@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks the replica managers that a front end calls, as members join and leave the cluster (R17). Used only by the event loop's thread. */
+/**
+ * Tracks the replica managers that a front end calls, as members join and leave the cluster (R17).
+ * Used only by the event loop's thread.
+ */
 final class MembershipTracker {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipTracker.class);
 

@@ -22,7 +22,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Maintains network connections to the replica managers named at startup and to those that joined the cluster later. Each connection reconnects automatically until it is closed. */
+/**
+ * Maintains network connections to the replica managers named at startup and to those that joined
+ * the cluster later. Each connection reconnects automatically until it is closed.
+ */
 public final class NetworkReplicaLinks implements ReplicaLinks {
   private final TreeMap<String, HostPort> named;
   private final ClusterTls tls;
@@ -54,7 +57,8 @@ public final class NetworkReplicaLinks implements ReplicaLinks {
     this.photoLimits = photoLimits;
     this.named = new TreeMap<>(addresses);
     this.tls =
-        new ClusterTls(key, ProcessIdentity.frontEnd(name), new ClusterFeatureLevel(FeatureLevel.KNOWN));
+        new ClusterTls(
+            key, ProcessIdentity.frontEnd(name), new ClusterFeatureLevel(FeatureLevel.KNOWN));
     this.dialler = new LinkDialler(tls);
     this.renewal = new ThreadScheduler(name);
     CertificateRenewal.start(renewal, key, tls, this::addresses);

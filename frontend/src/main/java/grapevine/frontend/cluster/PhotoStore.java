@@ -5,7 +5,11 @@ import grapevine.frontend.http.RequestRefused;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Stores and reads photos, as {@link PhotoBlob blobs}, on the disks of the replica managers. No method blocks. A future may complete on any thread, and fails with {@link RequestRefused}. Thread-safe. */
+/**
+ * Stores and reads photos, as {@link PhotoBlob blobs}, on the disks of the replica managers. No
+ * method blocks. A future may complete on any thread, and fails with {@link RequestRefused}.
+ * Thread-safe.
+ */
 public interface PhotoStore {
   /**
    * Completes with the blob's hash when two disks hold it, or one in a cluster of one member.

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tracks which software release each process runs, as reported by the replica managers. Used only by the event loop's thread. */
+/**
+ * Tracks which software release each process runs, as reported by the replica managers. Used only
+ * by the event loop's thread.
+ */
 final class ReleaseDirectory {
   private final TreeMap<String, LinkMessage.Releases> reports = new TreeMap<>();
 

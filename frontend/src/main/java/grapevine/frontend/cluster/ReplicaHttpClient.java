@@ -17,7 +17,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/** An HTTP client for the replica managers, used for photos, operators' commands and the live view, which the protocol's connections do not carry. Orders never depend on it. Thread-safe. */
+/**
+ * An HTTP client for the replica managers, used for photos, operators' commands and the live view,
+ * which the protocol's connections do not carry. Orders never depend on it. Thread-safe.
+ */
 public final class ReplicaHttpClient {
   private static final int BODY_BYTES_MAX = 256 << 10;
   private static final Duration CONNECT_MAX = Duration.ofSeconds(1);

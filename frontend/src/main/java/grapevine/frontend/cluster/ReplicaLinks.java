@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The front end's connections to all replica managers: over the network in production, in memory in tests. Any message may be lost. */
+/**
+ * The front end's connections to all replica managers: over the network in production, in memory in
+ * tests. Any message may be lost.
+ */
 public interface ReplicaLinks extends AutoCloseable {
   /** Receives the events of all links. Events of one replica manager come one at a time. */
   interface Listener {

@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Decides when queued messages are sent to the replica managers. Each network frame has a fixed overhead, and a frame with updates also causes disk syncs and gossip at every member, so a busy front end sends its calls in batches. Used only inside the event loop. */
+/**
+ * Decides when queued messages are sent to the replica managers. Each network frame has a fixed
+ * overhead, and a frame with updates also causes disk syncs and gossip at every member, so a busy
+ * front end sends its calls in batches. Used only inside the event loop.
+ */
 final class SendQueue {
   /** With this many open streams, processor time is scarcer than a few milliseconds. */
   static final int BUSY_STREAMS = 200;

@@ -1,2 +1,5 @@
-/** Connects the front end to the cluster: the event loop that runs the gossip protocol, and the connections to the replica managers. */
+/**
+ * Connects the front end to the cluster: the event loop that runs the gossip protocol, and the
+ * connections to the replica managers.
+ */
 package grapevine.frontend.cluster;

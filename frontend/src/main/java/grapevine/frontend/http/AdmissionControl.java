@@ -6,7 +6,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Limits how many requests a front end processes concurrently. A request is either admitted with all its steps or rejected before any work is done for it, so no work is wasted on requests that cannot finish. Rejecting is cheap and never blocks. Thread-safe. */
+/**
+ * Limits how many requests a front end processes concurrently. A request is either admitted with
+ * all its steps or rejected before any work is done for it, so no work is wasted on requests that
+ * cannot finish. Rejecting is cheap and never blocks. Thread-safe.
+ */
 public final class AdmissionControl {
   /** How many requests one customer may have running at once while there is room. */
   static final int CUSTOMER_MAX = 64;

@@ -1,6 +1,9 @@
 package grapevine.frontend.http;
 
-/** Represents one admitted request in the concurrency limit that {@link AdmissionControl} enforces. Thread-safe. */
+/**
+ * Represents one admitted request in the concurrency limit that {@link AdmissionControl} enforces.
+ * Thread-safe.
+ */
 final class AdmissionPermit {
   private final AdmissionControl admission;
   private long sinceNanos;

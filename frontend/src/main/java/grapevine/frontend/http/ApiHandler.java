@@ -11,7 +11,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.URIUtil;
 
-/** Connects the API to Jetty: finds the route, reads the body, applies admission control and sends the response. It converts every exception from an endpoint into a JSON error response. */
+/**
+ * Connects the API to Jetty: finds the route, reads the body, applies admission control and sends
+ * the response. It converts every exception from an endpoint into a JSON error response.
+ */
 final class ApiHandler extends Handler.Abstract.NonBlocking {
   private final Router router;
   private final AdmissionControl admission;
@@ -73,7 +76,8 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
         body ->
             admit(
                 match,
-                new ApiRequest(request, match.captures(), body, upload, new AdmissionPermit(admission)));
+                new ApiRequest(
+                    request, match.captures(), body, upload, new AdmissionPermit(admission)));
     if (match.bodyBytesMax() == 0 || upload.isPresent()) {
       return withBody.apply(new byte[0]);
     }

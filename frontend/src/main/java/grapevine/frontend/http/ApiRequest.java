@@ -15,7 +15,10 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 
-/** An HTTP request as endpoints see it: fully read, with a body of limited size and the path variables extracted. Safe to use on any thread. */
+/**
+ * An HTTP request as endpoints see it: fully read, with a body of limited size and the path
+ * variables extracted. Safe to use on any thread.
+ */
 public final class ApiRequest {
   private final List<String> captures;
   private final HttpFields headers;
@@ -28,7 +31,11 @@ public final class ApiRequest {
   private final AdmissionPermit place;
 
   ApiRequest(
-      Request request, List<String> captures, byte[] body, Optional<DeferredUpload> upload, AdmissionPermit place) {
+      Request request,
+      List<String> captures,
+      byte[] body,
+      Optional<DeferredUpload> upload,
+      AdmissionPermit place) {
     this.captures = List.copyOf(captures);
     this.headers = request.getHeaders().asImmutable();
     this.cookies =

@@ -60,7 +60,8 @@ public final class ApiServer {
     StreamingConnections streams = new StreamingConnections();
     connector.addBean(streams);
     SlowClientGuard slowClients = new SlowClientGuard(connector, streams);
-    connector.addBean(new PeriodicTask(connector, SlowClientGuard.CHECK_SECONDS, slowClients::check));
+    connector.addBean(
+        new PeriodicTask(connector, SlowClientGuard.CHECK_SECONDS, slowClients::check));
     access
         .certificate()
         .map(served -> new PeriodicTask(connector, CERTIFICATE_CHECK_SECONDS, served::check))

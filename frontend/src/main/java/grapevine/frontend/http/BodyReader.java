@@ -72,8 +72,8 @@ final class BodyReader implements Runnable {
   }
 
   /**
-   * Over HTTP/1.1, {@link SlowClientGuard} disconnects who sends a few bytes at a time. It cannot judge
-   * one of many requests on a connection of HTTP/2.
+   * Over HTTP/1.1, {@link SlowClientGuard} disconnects who sends a few bytes at a time. It cannot
+   * judge one of many requests on a connection of HTTP/2.
    */
   private void limitTime(Scheduler scheduler) {
     long dueBytes = bytesRead + CHECK_SECONDS * SlowClientGuard.STEADY_BYTES_PER_SECOND;

@@ -13,7 +13,10 @@ import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Identifies the client of each request, and rejects the request before reading its body if it uses plain HTTP where HTTPS is required, or if its IP address has exceeded the rate limit. */
+/**
+ * Identifies the client of each request, and rejects the request before reading its body if it uses
+ * plain HTTP where HTTPS is required, or if its IP address has exceeded the rate limit.
+ */
 final class CallerFilter extends Handler.Wrapper {
   private static final Logger LOG = LoggerFactory.getLogger(CallerFilter.class);
   private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -19,7 +19,11 @@ import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Determines the IP address of the client that sent a request. Each proxy appends its caller's address to a forwarding header. This class reads that header from the right and accepts only the entries added by trusted proxies, because a client can forge the rest. */
+/**
+ * Determines the IP address of the client that sent a request. Each proxy appends its caller's
+ * address to a forwarding header. This class reads that header from the right and accepts only the
+ * entries added by trusted proxies, because a client can forge the rest.
+ */
 final class CallerResolver {
   private static final Logger LOG = LoggerFactory.getLogger(CallerResolver.class);
   private static final Pattern FOR =

@@ -4,7 +4,11 @@ import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
-/** Adds CORS headers for pages served by the cluster's other front ends, so that a page can fail over to this front end when its own has failed (ADR 19). All other origins are refused, and cookies are never allowed. */
+/**
+ * Adds CORS headers for pages served by the cluster's other front ends, so that a page can fail
+ * over to this front end when its own has failed (ADR 19). All other origins are refused, and
+ * cookies are never allowed.
+ */
 record CorsPolicy(Predicate<String> isFrontEnd) {
   private static final String METHODS = "GET, HEAD, POST, PUT, DELETE";
   private static final String ASKED_HEADERS =

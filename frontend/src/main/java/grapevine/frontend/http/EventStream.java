@@ -11,7 +11,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
-/** An HTTP response that streams server-sent events. Only one write runs at a time, and nothing is queued: the stream's owner gets a callback when it may write again. Thread-safe. */
+/**
+ * An HTTP response that streams server-sent events. Only one write runs at a time, and nothing is
+ * queued: the stream's owner gets a callback when it may write again. Thread-safe.
+ */
 public final class EventStream implements EventSink {
   private static final byte[] KEEP_ALIVE = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
 

@@ -8,7 +8,10 @@ import org.eclipse.jetty.http.HttpStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts an exception into the JSON error response for the client. Only unexpected exceptions are logged; they become a 500. */
+/**
+ * Converts an exception into the JSON error response for the client. Only unexpected exceptions are
+ * logged; they become a 500.
+ */
 public final class ExceptionMapper {
   private static final Logger LOG = LoggerFactory.getLogger(ExceptionMapper.class);
 

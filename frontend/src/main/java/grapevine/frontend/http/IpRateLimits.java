@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Rate limits per IP address, set far above what an office, a school or a mobile network needs. Each front end counts separately. Thread-safe. */
+/**
+ * Rate limits per IP address, set far above what an office, a school or a mobile network needs.
+ * Each front end counts separately. Thread-safe.
+ */
 final class IpRateLimits {
   static final int ADDRESSES_MAX = 20_000;
 
@@ -17,7 +20,9 @@ final class IpRateLimits {
 
   private final Map<String, Map<Kind, TokenBucket>> byAddress = LruMaps.map(ADDRESSES_MAX);
 
-  /** The rate limit that applies to a request. A WRITE also counts as a READ, and an ENTRY as both. */
+  /**
+   * The rate limit that applies to a request. A WRITE also counts as a READ, and an ENTRY as both.
+   */
   enum Kind {
     /**
      * A menu asks for dozens. They are counted apart, so that they cannot keep anybody from

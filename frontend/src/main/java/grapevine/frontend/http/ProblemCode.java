@@ -1,11 +1,15 @@
 package grapevine.frontend.http;
 
-/** All error codes of API v1, each with its HTTP status and advice for the client. Clients depend on the names, so codes may be added but never renamed or removed. */
+/**
+ * All error codes of API v1, each with its HTTP status and advice for the client. Clients depend on
+ * the names, so codes may be added but never renamed or removed.
+ */
 public enum ProblemCode {
   BAD_REQUEST(400, "Not a valid HTTP request", "Check the request line and the headers."),
   MALFORMED_JSON(400, "The body is not JSON", "Send one well-formed JSON object in UTF-8."),
   UNKNOWN_FIELD(400, "Unknown field", "Remove the field, or correct its name."),
-  FIELD_INVALID(400, "A field has an invalid value", "Correct the field that 'pointer' identifies."),
+  FIELD_INVALID(
+      400, "A field has an invalid value", "Correct the field that 'pointer' identifies."),
   PARAMETER_INVALID(400, "Invalid query parameter", "Correct the parameter, or leave it out."),
   IDEMPOTENCY_KEY_REQUIRED(
       400,
@@ -62,8 +66,10 @@ public enum ProblemCode {
       "Fault injection is off",
       "Start the replica manager with --chaos (./launch.sh --chaos), but never in production."),
   NOT_FOUND(404, "No such path", "GET /openapi.json lists all paths."),
-  RESTAURANT_UNKNOWN(404, "No such restaurant", "Use a restaurant id from GET /v1/restaurants?postcode=..."),
-  VOUCHER_UNKNOWN(404, "No such voucher", "Check the voucher code. Built-in vouchers cannot be deactivated."),
+  RESTAURANT_UNKNOWN(
+      404, "No such restaurant", "Use a restaurant id from GET /v1/restaurants?postcode=..."),
+  VOUCHER_UNKNOWN(
+      404, "No such voucher", "Check the voucher code. Built-in vouchers cannot be deactivated."),
   REVIEW_UNKNOWN(404, "No such review", "Use a review id from the restaurant's list of reviews."),
   REFUND_UNKNOWN(
       404, "No such failed refund", "Use the id of a FAILED refund from the order's payment."),
@@ -73,7 +79,8 @@ public enum ProblemCode {
       "You have no such order",
       "Check the order id. Send the same Grapevine-Guest header or session that you used to place the order."),
   ITEM_UNKNOWN(404, "No such dish on this menu", "Use a dish id from the restaurant's menu."),
-  REPLICA_UNKNOWN(404, "No such replica manager", "Use a replica manager's name from GET /v1/cluster."),
+  REPLICA_UNKNOWN(
+      404, "No such replica manager", "Use a replica manager's name from GET /v1/cluster."),
   METHOD_NOT_ALLOWED(
       405, "The path does not support this method", "Use one of the methods in the Allow header."),
   REQUEST_TIMEOUT(
@@ -101,7 +108,9 @@ public enum ProblemCode {
       "Nothing was refunded. Request at most 'leftPence', with a new idempotency key."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
   CLAIM_LOST(
-      409, "Another courier has claimed this delivery", "Nothing was changed. Choose another delivery."),
+      409,
+      "Another courier has claimed this delivery",
+      "Nothing was changed. Choose another delivery."),
   SOLD_OUT(
       409, "Not enough portions left", "No order was placed. Change the basket, and order again."),
   VOUCHER_USED_UP(
@@ -128,13 +137,18 @@ public enum ProblemCode {
       "This time slot is full",
       "No order was placed. Order again for one of the times in 'slots', with a new idempotency key."),
   WEBHOOK_UNKNOWN(
-      404, "No such webhook or delivery", "List the webhooks or their deliveries again, and use an id from that list."),
-  WEBHOOKS_FULL(409, "No more webhooks can be added", "The limit is 10 webhooks. Remove a webhook first."),
+      404,
+      "No such webhook or delivery",
+      "List the webhooks or their deliveries again, and use an id from that list."),
+  WEBHOOKS_FULL(
+      409, "No more webhooks can be added", "The limit is 10 webhooks. Remove a webhook first."),
   WEBHOOK_OFF(409, "The webhook is not enabled", "Enable the webhook, or register a new one."),
   MAIL_OFF(409, "This site sends no e-mail", "An operator can enable e-mail on the Office page."),
   ERASURE_UNKNOWN(404, "No such erasure", "Use the id from the response to POST /v1/erasures."),
   ERASURE_BLOCKED(
-      409, "This account cannot be erased yet", "Nothing was changed. Transfer the account's restaurants or operator role to a different account first."),
+      409,
+      "This account cannot be erased yet",
+      "Nothing was changed. Transfer the account's restaurants or operator role to a different account first."),
   EXPORT_TOO_LARGE(
       409,
       "The personal data does not fit into one file",
@@ -164,9 +178,13 @@ public enum ProblemCode {
   EDIT_INVALID(
       422, "Not a valid setting for a restaurant", "Correct the field that 'pointer' identifies."),
   MENU_FILE_REFUSED(
-      422, "No menu can be read from this file", "The field 'reason' says why the file was refused. Nothing was changed."),
+      422,
+      "No menu can be read from this file",
+      "The field 'reason' says why the file was refused. Nothing was changed."),
   PHOTO_REFUSED(
-      422, "This file cannot be used as a photo", "The field 'reason' says why the file was refused. Nothing was changed."),
+      422,
+      "This file cannot be used as a photo",
+      "The field 'reason' says why the file was refused. Nothing was changed."),
   TOO_MANY_PHOTOS(
       429,
       "The restaurant has uploaded too many photos",
@@ -199,13 +217,17 @@ public enum ProblemCode {
   NO_REPLICA_AVAILABLE(503, "The service is not available", "Nothing was changed. Try again soon."),
   OVERLOADED(503, "The service is overloaded", "Nothing was changed. Try again soon."),
   NOT_COVERED(
-      503, "Your latest changes have not reached this server yet", "Nothing was changed. Try again soon."),
+      503,
+      "Your latest changes have not reached this server yet",
+      "Nothing was changed. Try again soon."),
   NO_MAJORITY(
       503,
       "Too few servers are available to confirm this change",
       "Nothing was changed. Try again later. Ordinary orders, cancelling and reading still work."),
   PROVIDER_UNAVAILABLE(
-      503, "The live data has not arrived yet", "The data is being fetched from an external provider. Try again soon."),
+      503,
+      "The live data has not arrived yet",
+      "The data is being fetched from an external provider. Try again soon."),
   UPGRADE_UNDER_WAY(
       503,
       "Not possible during the upgrade",
@@ -218,7 +240,8 @@ public enum ProblemCode {
       507,
       "There is no disk space for new data",
       "Nothing was changed. Reading still works. Try again when the operator has freed disk space."),
-  CREDENTIALS_WRONG(401, "Name or password is wrong", "Check the name and the password, and log in again."),
+  CREDENTIALS_WRONG(
+      401, "Name or password is wrong", "Check the name and the password, and log in again."),
   ACCOUNT_UNKNOWN(404, "No such account", "Check how the name is spelled."),
   TOO_MANY_ATTEMPTS(
       429,

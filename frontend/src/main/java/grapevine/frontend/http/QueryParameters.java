@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 
-/** The decoded query parameters of a request. Each endpoint declares the parameters that it accepts and all others are rejected, so that a misspelt filter is not silently ignored. */
+/**
+ * The decoded query parameters of a request. Each endpoint declares the parameters that it accepts
+ * and all others are rejected, so that a misspelt filter is not silently ignored.
+ */
 public final class QueryParameters {
   private static final int CHARS_MAX = 400;
 

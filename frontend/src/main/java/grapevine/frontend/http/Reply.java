@@ -13,7 +13,10 @@ import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** An immutable HTTP response, or the headers of an event stream. A response is built completely before any of it is sent, so it cannot fail half-way through the body. */
+/**
+ * An immutable HTTP response, or the headers of an event stream. A response is built completely
+ * before any of it is sent, so it cannot fail half-way through the body.
+ */
 public final class Reply {
   // Answers contain identities, addresses and tokens, so nothing may cache them.
   private static final HttpField NO_STORE =

@@ -1,6 +1,9 @@
 package grapevine.frontend.http;
 
-/** Rejects a request with an error response, when thrown or used to fail a future. It is an expected outcome, so it has no stack trace. */
+/**
+ * Rejects a request with an error response, when thrown or used to fail a future. It is an expected
+ * outcome, so it has no stack trace.
+ */
 public final class RequestRefused extends RuntimeException {
   private static final long serialVersionUID = 1;
 

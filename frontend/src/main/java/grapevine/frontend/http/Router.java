@@ -8,7 +8,10 @@ import java.util.TreeSet;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
-/** Finds the endpoint for a method and a path. In a pattern, a name in braces matches one whole segment, as in /v1/orders/{id}. Only GET requests and file uploads may have query parameters. */
+/**
+ * Finds the endpoint for a method and a path. In a pattern, a name in braces matches one whole
+ * segment, as in /v1/orders/{id}. Only GET requests and file uploads may have query parameters.
+ */
 public final class Router {
   private static final String GET = "GET";
   private static final String HEAD = "HEAD";
@@ -129,7 +132,8 @@ public final class Router {
       boolean isOpen,
       boolean isStream,
       int bodyBytesMax) {
-    MethodHandler served = new MethodHandler(endpoint, requests.route(pattern, method), isStream, bodyBytesMax);
+    MethodHandler served =
+        new MethodHandler(endpoint, requests.route(pattern, method), isStream, bodyBytesMax);
     List<String> segments = List.of(pattern.substring(1).split("/", -1));
     for (Route route : routes) {
       if (route.segments.equals(segments)) {

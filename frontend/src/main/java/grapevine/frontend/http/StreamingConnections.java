@@ -6,7 +6,10 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.ServerConnector;
 
-/** Counts the open event streams of each connection; an HTTP/2 connection can have several. Thread-safe. */
+/**
+ * Counts the open event streams of each connection; an HTTP/2 connection can have several.
+ * Thread-safe.
+ */
 final class StreamingConnections {
   private final Map<EndPoint, Integer> open = new ConcurrentHashMap<>();
 

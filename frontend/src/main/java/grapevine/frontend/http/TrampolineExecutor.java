@@ -6,7 +6,11 @@ import org.eclipse.jetty.util.thread.TryExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs tasks on a thread pool, but runs a task that was submitted by a running task afterwards on the same thread. Jetty submits a new task after writing each response, and waking a different thread for each would be costly. Tasks must not block. */
+/**
+ * Runs tasks on a thread pool, but runs a task that was submitted by a running task afterwards on
+ * the same thread. Jetty submits a new task after writing each response, and waking a different
+ * thread for each would be costly. Tasks must not block.
+ */
 record TrampolineExecutor(QueuedThreadPool threads) implements TryExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(TrampolineExecutor.class);
 

@@ -8,7 +8,11 @@ import org.eclipse.jetty.server.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends warm-up requests to a starting front end before its port opens. The first requests take about a second, mostly to load classes, and customers should not wait for that: while the port is closed, clients use a different front end. */
+/**
+ * Sends warm-up requests to a starting front end before its port opens. The first requests take
+ * about a second, mostly to load classes, and customers should not wait for that: while the port is
+ * closed, clients use a different front end.
+ */
 final class WarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 

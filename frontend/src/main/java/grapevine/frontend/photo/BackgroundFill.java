@@ -8,7 +8,10 @@ import java.awt.image.BufferedImage;
 import java.awt.image.ColorModel;
 import java.awt.image.ComponentColorModel;
 
-/** Fills in the background of a transparent picture, since JPEG has no transparency. The background is white, unless the picture itself is white and would vanish, like a logo made for dark pages. */
+/**
+ * Fills in the background of a transparent picture, since JPEG has no transparency. The background
+ * is white, unless the picture itself is white and would vanish, like a logo made for dark pages.
+ */
 final class BackgroundFill {
   private static final Color SLATE = new Color(0x44, 0x4b, 0x55);
   private static final int LIGHT_MIN = 225;

@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
 
-/** The binary format in which replica managers store a photo: one format byte, and then, for each {@link PhotoSize}, a four-byte length and a JPEG file. */
+/**
+ * The binary format in which replica managers store a photo: one format byte, and then, for each
+ * {@link PhotoSize}, a four-byte length and a JPEG file.
+ */
 public final class PackedPhoto {
   private static final byte FORMAT = 1;
 

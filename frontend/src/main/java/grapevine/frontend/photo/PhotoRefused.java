@@ -1,6 +1,9 @@
 package grapevine.frontend.photo;
 
-/** Thrown when an uploaded file cannot be converted into a photo. The message tells the uploader why, and what to do. */
+/**
+ * Thrown when an uploaded file cannot be converted into a photo. The message tells the uploader
+ * why, and what to do.
+ */
 public final class PhotoRefused extends RuntimeException {
   private static final long serialVersionUID = 1;
 

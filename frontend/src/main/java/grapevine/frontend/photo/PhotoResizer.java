@@ -14,7 +14,10 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/** Produces a correctly rotated JPEG file of a photo in each size. The files are encoded from raw pixels, so they contain no metadata. */
+/**
+ * Produces a correctly rotated JPEG file of a photo in each size. The files are encoded from raw
+ * pixels, so they contain no metadata.
+ */
 final class PhotoResizer {
   private static final int QUALITY_PERCENT = 78;
   private static final int QUALITY_STEP = 15;

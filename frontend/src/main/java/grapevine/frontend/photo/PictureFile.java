@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * An image file that has been checked to be complete and small enough to decode. The decoders do not check this themselves: they paint missing parts grey, and allocate as much memory as the file declares.
+ * An image file that has been checked to be complete and small enough to decode. The decoders do
+ * not check this themselves: they paint missing parts grey, and allocate as much memory as the file
+ * declares.
  *
  * @param format the format's name in ImageIO
  * @param picture the bytes up to the end of the picture; phones append videos and depth maps

@@ -1,2 +1,5 @@
-/** Converts an uploaded image file into a photo in several sizes. The package depends on neither HTTP nor the cluster. Its entry point is {@link grapevine.frontend.photo.PhotoConverter}. */
+/**
+ * Converts an uploaded image file into a photo in several sizes. The package depends on neither
+ * HTTP nor the cluster. Its entry point is {@link grapevine.frontend.photo.PhotoConverter}.
+ */
 package grapevine.frontend.photo;

@@ -1,6 +1,9 @@
 package grapevine.frontend.tls;
 
-/** Thrown when a TLS certificate or private key cannot be used. The message says why, and what to do. */
+/**
+ * Thrown when a TLS certificate or private key cannot be used. The message says why, and what to
+ * do.
+ */
 public final class CertificateRefused extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -21,7 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A private key and its certificate chain: the server's certificate, followed by those of the authorities that signed it.
+ * A private key and its certificate chain: the server's certificate, followed by those of the
+ * authorities that signed it.
  *
  * @param keyFile the file from which the private key was read
  */

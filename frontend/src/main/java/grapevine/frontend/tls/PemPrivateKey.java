@@ -11,7 +11,11 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Parses a private key from a PEM file, in PKCS#8, PKCS#1 (RSA) or SEC1 (EC) format. Java reads only PKCS#8, which wraps one of the other formats together with an algorithm identifier. That identifier can be taken from the certificate. */
+/**
+ * Parses a private key from a PEM file, in PKCS#8, PKCS#1 (RSA) or SEC1 (EC) format. Java reads
+ * only PKCS#8, which wraps one of the other formats together with an algorithm identifier. That
+ * identifier can be taken from the certificate.
+ */
 final class PemPrivateKey {
   private static final String PKCS8 = "PRIVATE KEY";
   private static final byte[] VERSION = {2, 1, 0};

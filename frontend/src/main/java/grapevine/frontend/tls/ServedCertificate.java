@@ -8,7 +8,11 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The TLS certificate that new connections receive. Programs such as certbot replace the certificate files every few weeks, so this class reloads them, and the front end needs no restart. Thread-safe. */
+/**
+ * The TLS certificate that new connections receive. Programs such as certbot replace the
+ * certificate files every few weeks, so this class reloads them, and the front end needs no
+ * restart. Thread-safe.
+ */
 public final class ServedCertificate {
   private static final Logger LOG = LoggerFactory.getLogger(ServedCertificate.class);
 

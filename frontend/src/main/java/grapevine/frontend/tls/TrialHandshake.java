@@ -8,7 +8,11 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-/** Starts a TLS handshake in memory to check that Java will serve a certificate; Java refuses if the key is too weak. The handshake also loads the classes that the first customer would otherwise wait for. */
+/**
+ * Starts a TLS handshake in memory to check that Java will serve a certificate; Java refuses if the
+ * key is too weak. The handshake also loads the classes that the first customer would otherwise
+ * wait for.
+ */
 final class TrialHandshake {
   private static final int STEPS_MAX = 1_000;
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);

@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Compares the list that a client last received with the current list, and writes the differences as events. */
+/**
+ * Compares the list that a client last received with the current list, and writes the differences
+ * as events.
+ */
 final class ListChanges {
   private final String head;
 

@@ -6,7 +6,11 @@ import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One client's open event stream. Events are not queued: changes that happen during a write are combined into the next write, so a slow reader delays no other client. An event's id is a causal token, so a client that reconnects to any front end never sees older data. */
+/**
+ * One client's open event stream. Events are not queued: changes that happen during a write are
+ * combined into the next write, so a slow reader delays no other client. An event's id is a causal
+ * token, so a client that reconnects to any front end never sees older data.
+ */
 final class LiveStream implements EventStream.Owner {
   private static final long KEEP_ALIVE_NANOS = 9_000_000_000L;
   private static final long STUCK_NANOS = 20_000_000_000L;

@@ -23,7 +23,11 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Manages all event streams that are open at this front end, and the thread that serves them. The thread runs one refresh round at a time. When the cluster is busy, clients therefore get updates later and in larger batches, and orders take priority. Thread-safe. */
+/**
+ * Manages all event streams that are open at this front end, and the thread that serves them. The
+ * thread runs one refresh round at a time. When the cluster is busy, clients therefore get updates
+ * later and in larger batches, and orders take priority. Thread-safe.
+ */
 public final class LiveStreams implements ChangeObserver, AutoCloseable {
   static final int STREAMS_MAX = 12_000;
   static final int OF_CUSTOMER_MAX = 8;
@@ -59,7 +63,10 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private boolean isSlicing;
 
   public LiveStreams(
-      FrontEndLoop loop, OrderRenderer renderer, Function<Token, String> signer, Scheduler scheduler) {
+      FrontEndLoop loop,
+      OrderRenderer renderer,
+      Function<Token, String> signer,
+      Scheduler scheduler) {
     this.onFirst = loop::reportWatching;
     this.signer = signer;
     this.clock = scheduler.clock();
@@ -177,7 +184,8 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     }
   }
 
-  private void end(RefreshRounds.Round round, List<WatchQueries.ReadResult> seen, Throwable failure) {
+  private void end(
+      RefreshRounds.Round round, List<WatchQueries.ReadResult> seen, Throwable failure) {
     try {
       if (failure == null) {
         rounds.end(round, seen, clock.nanos());

@@ -1,14 +1,17 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Picks the delivery offers nearest to a courier from the parts of the courier's area, without examining every offer. */
+/**
+ * Picks the delivery offers nearest to a courier from the parts of the courier's area, without
+ * examining every offer.
+ */
 final class NearestOffers {
   private static final Comparator<Near> BY_RANK =
       Comparator.comparingLong(Near::rank).thenComparing(Near::order);
@@ -54,7 +57,10 @@ final class NearestOffers {
     }
     near.sort(BY_RANK);
     return new WatchSnapshot(
-        near.stream().limit(Watch.OFFERS_MAX).map(it -> new RenderedOrder(it.offer, it.metres)).toList(),
+        near.stream()
+            .limit(Watch.OFFERS_MAX)
+            .map(it -> new RenderedOrder(it.offer, it.metres))
+            .toList(),
         near.size() > Watch.OFFERS_MAX || parts.stream().anyMatch(WatchSnapshot::hasMore));
   }
 }

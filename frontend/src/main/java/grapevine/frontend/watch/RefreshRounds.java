@@ -1,12 +1,12 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.watch.WatchResult;
-import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
@@ -23,7 +23,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps event streams up to date in rounds. Each round fetches everything that has changed with one query, renders each order once, and then lets the streams send. This class has no thread or clock of its own, and only one round runs at a time. */
+/**
+ * Keeps event streams up to date in rounds. Each round fetches everything that has changed with one
+ * query, renders each order once, and then lets the streams send. This class has no thread or clock
+ * of its own, and only one round runs at a time.
+ */
 final class RefreshRounds {
   /** How long tokens are not merged, after no replica manager has covered a merged one. */
   private static final long APART_NANOS = 10_000_000_000L;
@@ -53,7 +57,8 @@ final class RefreshRounds {
 
   private record Rendered(long version, OrderView view) {}
 
-  RefreshRounds(Subscriptions subscriptions, WatchQueries reads, OrderRenderer renderer, long nowNanos) {
+  RefreshRounds(
+      Subscriptions subscriptions, WatchQueries reads, OrderRenderer renderer, long nowNanos) {
     this.subscriptions = subscriptions;
     this.reads = reads;
     this.renderer = renderer;
@@ -193,7 +198,8 @@ final class RefreshRounds {
   }
 
   /** Listens to what only a read tells: whose restaurant it is, and before level 6 which orders. */
-  private void listen(Subscription subscription, List<RenderedOrder> items, WatchResult.AllowedViewers parties) {
+  private void listen(
+      Subscription subscription, List<RenderedOrder> items, WatchResult.AllowedViewers parties) {
     List<Long> keys = new ArrayList<>(subscription.thing().keys());
     if (parties != null) {
       keys.add(IndexKeys.ofFact(AccountFacts.ownerKey(parties.restaurantId())).high());

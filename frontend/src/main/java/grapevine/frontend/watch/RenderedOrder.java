@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.watch.WatchResult;
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.watch.WatchResult;
 import grapevine.protocol.Payload;
 
 /** One version of an order in a watched list, rendered as the JSON that clients receive. */

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * The user who opened an event stream, and who is permitted to see everything that the stream watches.
+ * The user who opened an event stream, and who is permitted to see everything that the stream
+ * watches.
  *
  * @param session empty for a guest
  * @param seen what the client had seen when its permissions were checked

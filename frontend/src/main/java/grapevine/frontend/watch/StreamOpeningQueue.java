@@ -11,7 +11,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Queues the requests that open an event stream. When a front end fails, thousands of its clients reconnect here simultaneously. Only a few are processed at a time, so that they do not use up the concurrency limit that orders need. When the queue is full, clients are told to retry after a random delay. Thread-safe. */
+/**
+ * Queues the requests that open an event stream. When a front end fails, thousands of its clients
+ * reconnect here simultaneously. Only a few are processed at a time, so that they do not use up the
+ * concurrency limit that orders need. When the queue is full, clients are told to retry after a
+ * random delay. Thread-safe.
+ */
 public final class StreamOpeningQueue {
   static final int RUNNING_MAX = 32;
   static final int WAITING_MAX = 1_000;

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tracks all watched orders and lists at a front end: which streams watch each one, and which must be read from the cluster next. */
+/**
+ * Tracks all watched orders and lists at a front end: which streams watch each one, and which must
+ * be read from the cluster next.
+ */
 final class Subscriptions {
   private static final long CHECK_NANOS = 10_000_000_000L;
 
@@ -170,6 +173,8 @@ final class Subscriptions {
 
   private Set<Subscription> queueOf(Subscription subscription) {
     WatchTarget thing = subscription.thing();
-    return thing instanceof WatchTarget.KitchenBoard || thing instanceof WatchTarget.QueryTarget ? urgent : changed;
+    return thing instanceof WatchTarget.KitchenBoard || thing instanceof WatchTarget.QueryTarget
+        ? urgent
+        : changed;
   }
 }

@@ -1,19 +1,21 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.watch.WatchTarget;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.watch.WatchTarget;
 import java.util.List;
 
 /**
- * A client's request to see one order or list on its event stream, and the format in which to send it.
+ * A client's request to see one order or list on its event stream, and the format in which to send
+ * it.
  *
- * @param name for {@link Form#WHOLE} the name of the events, otherwise the client's name for the watch
+ * @param name for {@link Form#WHOLE} the name of the events, otherwise the client's name for the
+ *     watch
  * @param things the one order or list; or the parts of a courier's area
  * @param area null unless this is a courier's list of the nearest offers
  */

@@ -1,21 +1,21 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.orders.KitchenFilter;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.watch.ReadWatched;
-import grapevine.ordering.watch.WatchResult;
-import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
-import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderPermissions;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -31,7 +31,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/** Queries the cluster for the orders and lists that event streams watch. Like every query, each is sent to two replica managers. */
+/**
+ * Queries the cluster for the orders and lists that event streams watch. Like every query, each is
+ * sent to two replica managers.
+ */
 record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
   private static final int THINGS_MAX = 1_024;
 
@@ -50,7 +53,8 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
    *
    * @param bodies of the orders that were not known, and perhaps of others, by their versions
    */
-  record ReadResult(WatchResult sight, Map<Long, WatchResult.OrderBody> bodies, Token token, int durability) {}
+  record ReadResult(
+      WatchResult sight, Map<Long, WatchResult.OrderBody> bodies, Token token, int durability) {}
 
   /** The result of a read that the cluster did not answer. */
   static final class Failed extends RuntimeException {
@@ -78,7 +82,8 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
   }
 
   /** Reads the first of these things, at least one. */
-  CompletableFuture<List<ReadResult>> read(List<ReadWatched.TargetRequest> asked, Optional<Token> token) {
+  CompletableFuture<List<ReadResult>> read(
+      List<ReadWatched.TargetRequest> asked, Optional<Token> token) {
     if (isBatched()) {
       return cluster
           .query(token, Payload.of(Json.bytes(new ReadWatched(asked, nowMillis.getAsLong()))))
@@ -109,8 +114,10 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
                 Order order = found.order();
                 OrderPage page = new OrderPage(List.of(order), null);
                 return owner(order.restaurantId(), answered)
-                    .thenApply(owner -> OrderPermissions.of(order, owner, found.customerId(), false))
-                    .thenApply(rights -> seen(page, WatchResult.AllowedViewers.of(rights), answered));
+                    .thenApply(
+                        owner -> OrderPermissions.of(order, owner, found.customerId(), false))
+                    .thenApply(
+                        rights -> seen(page, WatchResult.AllowedViewers.of(rights), answered));
               }
               if (answer instanceof OrderQuery.FoundOrders found
                   && thing instanceof WatchTarget.KitchenBoard of) {
@@ -121,7 +128,8 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
                         && level.getAsInt() < FeatureLevel.ABOVE_FIRST;
                 OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
                 return owner(of.restaurantId(), answered)
-                    .thenApply(owner -> new WatchResult.AllowedViewers(of.restaurantId(), owner, null))
+                    .thenApply(
+                        owner -> new WatchResult.AllowedViewers(of.restaurantId(), owner, null))
                     .thenApply(parties -> seen(page, parties, answered));
               }
               return CompletableFuture.completedFuture(
@@ -155,7 +163,8 @@ record WatchQueries(Cluster cluster, IntSupplier level, LongSupplier nowMillis) 
         .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId());
   }
 
-  private static ReadResult seen(OrderPage page, WatchResult.AllowedViewers parties, Answered answered) {
+  private static ReadResult seen(
+      OrderPage page, WatchResult.AllowedViewers parties, Answered answered) {
     Map<Long, WatchResult.OrderBody> bodies = new LinkedHashMap<>();
     for (Order order : page.items()) {
       long version = Payload.of(Json.bytes(order)).fingerprint(0);

@@ -2,16 +2,19 @@ package grapevine.frontend.watch;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.watch.WatchResult;
-import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.Position;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.watch.WatchResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The last state read of a watched order or list. A snapshot is replaced only when its content changes. Data derived from it is computed once and shared by all its watchers. */
+/**
+ * The last state read of a watched order or list. A snapshot is replaced only when its content
+ * changes. Data derived from it is computed once and shared by all its watchers.
+ */
 final class WatchSnapshot {
   private final List<RenderedOrder> items;
   private final String nextCursor;

@@ -1,17 +1,22 @@
 package grapevine.frontend.watch;
 
 import grapevine.common.LruMaps;
-import grapevine.ordering.watch.WatchResult;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderPermissions;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.watch.WatchResult;
 import grapevine.protocol.Token;
 import java.util.Map;
 import java.util.Optional;
 
-/** A cache of the open orders that kitchens watch at this front end, which lets a command skip the query for its order. A cached order is used only if no change to its list has been announced, and the list includes everything that the client has seen and this front end's last write to the order. Thread-safe. */
+/**
+ * A cache of the open orders that kitchens watch at this front end, which lets a command skip the
+ * query for its order. A cached order is used only if no change to its list has been announced, and
+ * the list includes everything that the client has seen and this front end's last write to the
+ * order. Thread-safe.
+ */
 public final class WatchedOrders {
   private static final int ORDERS_MAX = 2_048;
 

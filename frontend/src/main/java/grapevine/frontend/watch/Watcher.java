@@ -1,15 +1,18 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Tracks one {@link Watch} of one event stream: what the client has already been sent, and what it still needs. */
+/**
+ * Tracks one {@link Watch} of one event stream: what the client has already been sent, and what it
+ * still needs.
+ */
 final class Watcher {
   private final LiveStream stream;
   private final Watch watch;
@@ -96,7 +99,8 @@ final class Watcher {
       return seen;
     }
     int sizeBefore = events.size();
-    WatchSnapshot now = watch.area() == null ? snapshots.get(0) : NearestOffers.of(watch, snapshots);
+    WatchSnapshot now =
+        watch.area() == null ? snapshots.get(0) : NearestOffers.of(watch, snapshots);
     if (sent == null || !now.looksLike(sent)) {
       write(now, events);
     }

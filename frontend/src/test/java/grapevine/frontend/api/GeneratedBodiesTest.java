@@ -2,12 +2,12 @@ package grapevine.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.fuzz.Fuzz;
 import grapevine.frontend.api.restaurants.DishRequest;
-import grapevine.frontend.api.restaurants.RestaurantSettingsRequest;
 import grapevine.frontend.api.restaurants.ProfileRequest;
+import grapevine.frontend.api.restaurants.RestaurantSettingsRequest;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.OpeningHours;
 import java.nio.charset.StandardCharsets;

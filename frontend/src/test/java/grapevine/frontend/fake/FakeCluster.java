@@ -12,22 +12,22 @@ import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.PhotoStore;
-import grapevine.frontend.cluster.ReplicaLinks;
 import grapevine.frontend.cluster.ReplicaHttpClient;
+import grapevine.frontend.cluster.ReplicaLinks;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.messages.MarkRead;
@@ -36,19 +36,19 @@ import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.outbox.OutboxSettings;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.ActionPerformers;
+import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.places.Attribution;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.reviews.WriteReview;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
@@ -138,7 +138,8 @@ public final class FakeCluster implements ReplicaLinks {
 
   @Override
   public ReplicaHttpClient newPort() {
-    return new ReplicaHttpClient(ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
+    return new ReplicaHttpClient(
+        ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
   }
 
   @Override

@@ -1,17 +1,17 @@
 package grapevine.frontend.fake;
 
 import grapevine.common.Json;
-import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Outbox;
 import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxReader;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.ActionPerformers;
+import grapevine.ordering.registry.OutboxTriggers;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
@@ -36,7 +36,10 @@ public final class FakeOutbox {
   private final OutboxReader reader;
 
   FakeOutbox(
-      SharedState state, ActionPerformers performers, LongSupplier nowMillis, OutboxSettings settings) {
+      SharedState state,
+      ActionPerformers performers,
+      LongSupplier nowMillis,
+      OutboxSettings settings) {
     this.state = state;
     this.performers = performers;
     this.nowMillis = nowMillis;

@@ -1,10 +1,10 @@
 package grapevine.frontend.fake;
 
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.restaurants.Catalogue;
-import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.Menu;

@@ -2,8 +2,8 @@ package grapevine.frontend.fake;
 
 import static grapevine.frontend.fake.Shop.done;
 
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.StaffRole;
 
 /** A new cluster without the demo, which has an operator, and one restaurant with one dish. */
 public final class Takeaway {
@@ -54,7 +54,8 @@ public final class Takeaway {
 
   /** Somebody who has joined by a link. */
   public Person hire(String name, StaffRole job) {
-    Person hired = Person.account(frontEnd, name, job == StaffRole.DRIVER ? Role.COURIER : Role.CUSTOMER);
+    Person hired =
+        Person.account(frontEnd, name, job == StaffRole.DRIVER ? Role.COURIER : Role.CUSTOMER);
     done(hired.post("/v1/links/use", "{'secret':'" + invite(job) + "'}"));
     return hired;
   }

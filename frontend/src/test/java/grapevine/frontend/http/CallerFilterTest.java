@@ -46,7 +46,8 @@ class CallerFilterTest {
     server.setHandler(
         new CallerFilter(
             new ApiHandler(router, new AdmissionControl(new VirtualTime()), crossOrigin),
-            new CallerResolver(List.of(AddressRange.parse(PROXY), AddressRange.parse("10.0.0.0/8"))),
+            new CallerResolver(
+                List.of(AddressRange.parse(PROXY), AddressRange.parse("10.0.0.0/8"))),
             hasCertificate,
             new IpRateLimits(nanos::get),
             crossOrigin,

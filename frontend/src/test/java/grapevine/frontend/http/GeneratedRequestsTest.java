@@ -34,7 +34,8 @@ class GeneratedRequestsTest {
         new Router(metrics)
             .get("/v1/restaurants/{id}", GeneratedRequestsTest::search, "limit", "q", "openNow")
             .post("/v1/quotes", request -> answered(Map.of("bytes", request.body().length)));
-    server.start(router, new AdmissionControl(new VirtualTime()), origin -> false, new VirtualTime());
+    server.start(
+        router, new AdmissionControl(new VirtualTime()), origin -> false, new VirtualTime());
   }
 
   @AfterEach

@@ -62,7 +62,8 @@ class HttpsTest {
             .getStream(
                 "/events",
                 request -> CompletableFuture.completedFuture(Reply.stream(this::opened)));
-    server.start(router, new AdmissionControl(new VirtualTime()), origin -> false, new VirtualTime());
+    server.start(
+        router, new AdmissionControl(new VirtualTime()), origin -> false, new VirtualTime());
   }
 
   @AfterEach

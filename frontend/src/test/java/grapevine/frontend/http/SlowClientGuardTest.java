@@ -26,7 +26,8 @@ class SlowClientGuardTest {
   private final Server server = new Server();
   private final ServerConnector connector =
       new ServerConnector(server, 1, 1, new HttpConnectionFactory());
-  private final SlowClientGuard slowClients = new SlowClientGuard(connector, new StreamingConnections());
+  private final SlowClientGuard slowClients =
+      new SlowClientGuard(connector, new StreamingConnections());
 
   @BeforeEach
   void start() throws Exception {
@@ -38,7 +39,8 @@ class SlowClientGuardTest {
         "/photo",
         request -> request.readBody(1 << 20).thenApply(body -> Reply.json(200, Map.of())));
     server.setHandler(
-        new ApiHandler(router, new AdmissionControl(new VirtualTime()), new CorsPolicy(origin -> false)));
+        new ApiHandler(
+            router, new AdmissionControl(new VirtualTime()), new CorsPolicy(origin -> false)));
     server.start();
   }
 

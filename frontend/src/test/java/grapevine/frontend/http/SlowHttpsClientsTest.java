@@ -75,7 +75,8 @@ class SlowHttpsClientsTest {
             .getStream(
                 "/", request -> CompletableFuture.completedFuture(Reply.stream(this::opened)));
     server.setHandler(
-        new ApiHandler(router, new AdmissionControl(new VirtualTime()), new CorsPolicy(origin -> false)));
+        new ApiHandler(
+            router, new AdmissionControl(new VirtualTime()), new CorsPolicy(origin -> false)));
     server.start();
   }
 

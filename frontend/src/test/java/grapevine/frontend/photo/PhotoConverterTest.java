@@ -74,7 +74,8 @@ class PhotoConverterTest {
     filled(white.getRaster(), 255, 255, 255);
     byte[] stored = file(white, "jpeg", false);
     for (int orientation : List.of(3, 6, 7)) {
-      byte[] blob = PhotoConverter.blobOf(withExif(stored, exif(orientation, ByteOrder.BIG_ENDIAN)));
+      byte[] blob =
+          PhotoConverter.blobOf(withExif(stored, exif(orientation, ByteOrder.BIG_ENDIAN)));
       for (PhotoSize size : PhotoSize.values()) {
         BufferedImage made = Pictures.read(PackedPhoto.unpack(blob, size));
         assertThat(
@@ -195,7 +196,8 @@ class PhotoConverterTest {
   @Test
   void too_many_pixels_are_refused_by_the_header_alone() {
     assertRefused(blownUp(JPEG, 12_000, 9_000, 0), Reason.TOO_MANY_PIXELS, "108 megapixels");
-    assertRefused(claiming(PNG, 100_000, 100_000), Reason.TOO_MANY_PIXELS, "limit for a photo is 65");
+    assertRefused(
+        claiming(PNG, 100_000, 100_000), Reason.TOO_MANY_PIXELS, "limit for a photo is 65");
     assertRefused(claiming(PNG, 60_000_000, 1), Reason.TOO_MANY_PIXELS, "One side");
     assertRefused(
         blownUp(file(COLOURS, "jpeg", true), 8_000, 6_000, 0),

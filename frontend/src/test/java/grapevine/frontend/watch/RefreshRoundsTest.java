@@ -1,19 +1,19 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.orders.KitchenFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Position;
 import grapevine.ordering.Query;
-import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.Position;
+import grapevine.ordering.orders.OrderTransition;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -27,10 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RefreshRoundsTest {
   private static final Watch BOARD =
-      Watch.changes("board", new WatchTarget.KitchenBoard("r1", KitchenFilter.OPEN, WatchTarget.LIST_MAX));
+      Watch.changes(
+          "board", new WatchTarget.KitchenBoard("r1", KitchenFilter.OPEN, WatchTarget.LIST_MAX));
   private static final OfferArea AREA = new OfferArea(Town.MIDDLE, 3_000, List.of());
   private static final Watch NEAR = Watch.nearest("near", AREA);
-  private static final Watch CLAIMED = Watch.changes("own", new WatchTarget.ClaimedDeliveries("bob", 100, null));
+  private static final Watch CLAIMED =
+      Watch.changes("own", new WatchTarget.ClaimedDeliveries("bob", 100, null));
 
   private static final List<OrderTransition> MOVES = List.of(OrderTransition.values());
 
@@ -159,7 +161,8 @@ class RefreshRoundsTest {
       }
       town.open(
           Watch.changes(
-              "board", new WatchTarget.KitchenBoard(kitchen, KitchenFilter.OPEN, WatchTarget.LIST_MAX)));
+              "board",
+              new WatchTarget.KitchenBoard(kitchen, KitchenFilter.OPEN, WatchTarget.LIST_MAX)));
     }
     String id = place();
     Screen customer = town.open(Watch.changes("one", new WatchTarget.OneOrder(id)));
@@ -220,7 +223,9 @@ class RefreshRoundsTest {
       assertThat(screen.hasMore("near")).isEqualTo(near.nextCursor() != null);
       assertThat(Json.text(screen.list("board")))
           .isEqualTo(
-              all(cursor -> new OrderQuery.ListKitchenOrders("r1", Town.OPERATOR, true, 100, cursor)));
+              all(
+                  cursor ->
+                      new OrderQuery.ListKitchenOrders("r1", Town.OPERATOR, true, 100, cursor)));
       assertThat(Json.text(screen.list("own")))
           .isEqualTo(all(cursor -> new DeliveryQuery.ListClaimed("bob", 100, cursor)));
     }

@@ -1,11 +1,11 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.orders.KitchenFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.watch.WatchTarget;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.orders.KitchenFilter;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.Token;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class SubscriptionsTest {
   private static final WatchTarget SESSION =
       new WatchTarget.QueryTarget(new AccountQuery.GetSession("s1", "a1", null), List.of(1L));
-  private static final WatchTarget BOARD = new WatchTarget.KitchenBoard("r1", KitchenFilter.OPEN, 10);
+  private static final WatchTarget BOARD =
+      new WatchTarget.KitchenBoard("r1", KitchenFilter.OPEN, 10);
 
   private final Subscriptions subscriptions = new Subscriptions();
 

@@ -6,9 +6,10 @@ import grapevine.common.link.LinkMessage;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Position;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
@@ -19,7 +20,6 @@ import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -78,7 +78,8 @@ final class Town implements LiveStream.Host {
 
   Screen open(Token seen, Watch... watches) {
     Screen screen = new Screen();
-    StreamClient client = new StreamClient(OPERATOR, Optional.empty(), seen, Session::expiresAtMillis);
+    StreamClient client =
+        new StreamClient(OPERATOR, Optional.empty(), seen, Session::expiresAtMillis);
     LiveStream stream = new LiveStream(this, client, List.of(watches), screen, nanos);
     screen.own(stream);
     for (Watcher watcher : stream.watchers()) {

@@ -1,14 +1,17 @@
 package grapevine.ordering.accounts;
 
-import grapevine.ordering.FactSource;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The stored facts about accounts, names and owners, and their keys. They are stored on disk, so they must never change. */
+/**
+ * The stored facts about accounts, names and owners, and their keys. They are stored on disk, so
+ * they must never change.
+ */
 public final class AccountFacts {
   private static final String ACCOUNT = ForcedFacts.ACCOUNT;
 
@@ -86,7 +89,10 @@ public final class AccountFacts {
     }
   }
 
-  /** The accounts on a restaurant's staff. Each account's {@link AccountStatus} gives its staff role. */
+  /**
+   * The accounts on a restaurant's staff. Each account's {@link AccountStatus} gives its staff
+   * role.
+   */
   record StaffFact(SortedSet<String> accountIds) {
     static final StaffFact NONE = new StaffFact(new TreeSet<>());
   }
@@ -96,7 +102,9 @@ public final class AccountFacts {
    * @param addressTurn the {@link OneTimeLink#addressTurn} when it was issued
    */
   record LinkFact(
-      OneTimeLink link, boolean used, @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {}
+      OneTimeLink link,
+      boolean used,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {}
 
   static String staffKey(String restaurantId) {
     return ForcedFacts.key("staff", restaurantId);

@@ -5,7 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An account's current permissions where they differ from its role's. They can change during a session, so they are not in the signed session: front ends fetch them when they check it.
+ * An account's current permissions where they differ from its role's. They can change during a
+ * session, so they are not in the signed session: front ends fetch them when they check it.
  *
  * @param jobs by restaurant
  * @param barred whether a courier lacks the approval for public deliveries
@@ -20,6 +21,8 @@ public record AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barr
     boolean isBarred =
         standing.approval() == CourierApproval.WITHDRAWN
             || (standing.approval() == CourierApproval.WAITING && !isOpenToCouriers);
-    return isBarred || !standing.jobs().isEmpty() ? new AccountPermissions(standing.jobs(), isBarred) : null;
+    return isBarred || !standing.jobs().isEmpty()
+        ? new AccountPermissions(standing.jobs(), isBarred)
+        : null;
   }
 }

@@ -1,7 +1,7 @@
 package grapevine.ordering.accounts;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -55,7 +55,9 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
 
   /** {@code role} is the role of the account; null if the account does not exist or was deleted. */
   record FoundSession(
-      boolean ended, Role role, @JsonInclude(JsonInclude.Include.NON_NULL) AccountPermissions rights)
+      boolean ended,
+      Role role,
+      @JsonInclude(JsonInclude.Include.NON_NULL) AccountPermissions rights)
       implements Answer {}
 
   /**

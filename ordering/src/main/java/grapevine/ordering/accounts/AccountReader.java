@@ -1,17 +1,17 @@
 package grapevine.ordering.accounts;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import grapevine.ordering.accounts.AccountFacts.NameFact;
 import grapevine.ordering.accounts.AccountFacts.OwnedRestaurantsFact;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -53,7 +53,9 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     }
     String accountId = ((AccountQuery.GetOwnedRestaurants) query).accountId();
     OwnedRestaurantsFact owned =
-        facts.find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class).orElse(OwnedRestaurantsFact.NONE);
+        facts
+            .find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class)
+            .orElse(OwnedRestaurantsFact.NONE);
     return new AccountQuery.FoundOwnedRestaurants(accountId, List.copyOf(owned.restaurantIds()));
   }
 
@@ -125,7 +127,8 @@ public record AccountReader(CommittedState committed, FactReader facts) {
             : facts.account(link.accountId());
     return new AccountQuery.FoundLink(
         link,
-        OneTimeLink.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find).isPresent(),
+        OneTimeLink.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find)
+            .isPresent(),
         account.map(Account::name).orElse(null));
   }
 

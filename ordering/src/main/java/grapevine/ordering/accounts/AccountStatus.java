@@ -6,7 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The parts of an account that can be granted or withdrawn after its creation, such as courier approval and staff roles.
+ * The parts of an account that can be granted or withdrawn after its creation, such as courier
+ * approval and staff roles.
  *
  * @param passwordTurn how often the password has changed. Sessions of earlier turns have ended
  * @param keptSession the session that made the last change, and goes on; null after a reset
@@ -21,7 +22,8 @@ public record AccountStatus(
     SortedMap<String, StaffRole> jobs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {
 
-  static final AccountStatus FIRST = new AccountStatus(0, null, CourierApproval.APPROVED, new TreeMap<>(), null);
+  static final AccountStatus FIRST =
+      new AccountStatus(0, null, CourierApproval.APPROVED, new TreeMap<>(), null);
 
   public AccountStatus {
     jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));

@@ -21,7 +21,10 @@ public record ApproveCourier(String accountId, boolean approved) implements Forc
       return new ForcedResult.AccountGone();
     }
     AccountStatus standing =
-        account.get().standingOrFirst().with(approved ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN);
+        account
+            .get()
+            .standingOrFirst()
+            .with(approved ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN);
     state.keep(AccountFacts.accountKey(accountId), account.get().with(standing));
     return ForcedResult.DONE;
   }

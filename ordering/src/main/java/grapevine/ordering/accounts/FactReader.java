@@ -12,7 +12,10 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/** Reads the facts that forced updates have stored, from one committed state. It has shortcuts for accounts, owners and settings, which most features need. */
+/**
+ * Reads the facts that forced updates have stored, from one committed state. It has shortcuts for
+ * accounts, owners and settings, which most features need.
+ */
 public record FactReader(CommittedState committed, boolean isDemo) {
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);

@@ -1,15 +1,16 @@
 package grapevine.ordering.accounts;
 
-import grapevine.ordering.FactSource;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.cluster.SettingsFact;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Describes what a single-use link allows. The cluster stores only a hash of the link's secret, which is also its id. Fields that the purpose does not need are null.
+ * Describes what a single-use link allows. The cluster stores only a hash of the link's secret,
+ * which is also its id. Fields that the purpose does not need are null.
  *
  * @param restaurantId where the job is, or which restaurant the new owner gets
  * @param accountId whose password is reset

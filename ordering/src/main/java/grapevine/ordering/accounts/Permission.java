@@ -5,10 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** The actions that each staff role may perform at a restaurant. The owner and operators may perform all of them. {@code OrderPermissions} derives the permissions for a single order from these. */
+/**
+ * The actions that each staff role may perform at a restaurant. The owner and operators may perform
+ * all of them. {@code OrderPermissions} derives the permissions for a single order from these.
+ */
 public enum Permission {
   /** See, take and move orders; say what has run out; pause; read the menu and the settings. */
-  COOK("Only a restaurant's owner, managers and cooks can do this.", StaffRole.MANAGER, StaffRole.COOK),
+  COOK(
+      "Only a restaurant's owner, managers and cooks can do this.",
+      StaffRole.MANAGER,
+      StaffRole.COOK),
 
   /** Change the menu, prices, hours and terms; see the takings; speak for the restaurant. */
   MANAGE("Only a restaurant's owner and managers can do this.", StaffRole.MANAGER),

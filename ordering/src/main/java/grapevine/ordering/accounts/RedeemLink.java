@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Forced update: performs the action that a one-time link allows, and invalidates the link. If the update is refused, nothing changes and the link still works. Exactly one of the last three fields is set.
+ * Forced update: performs the action that a one-time link allows, and invalidates the link. If the
+ * update is refused, nothing changes and the link still works. Exactly one of the last three fields
+ * is set.
  *
  * @param newAccount for somebody who has no account yet
  * @param accountId for somebody who has one
@@ -68,7 +70,8 @@ public record RedeemLink(
       return grant(link, accountId, state);
     }
     // Checked first, so that no account is left without its job.
-    if (link.job() != null && SetStaffRole.staff(state, link.restaurantId()).size() >= Bounds.STAFF) {
+    if (link.job() != null
+        && SetStaffRole.staff(state, link.restaurantId()).size() >= Bounds.STAFF) {
       return new ForcedResult.StaffFull();
     }
     ForcedResult created = newAccount.decide(state);

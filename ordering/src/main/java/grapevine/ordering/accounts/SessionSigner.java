@@ -1,8 +1,8 @@
 package grapevine.ordering.accounts;
 
 import grapevine.common.Hash128;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
 import grapevine.common.security.MacKey;
@@ -11,7 +11,11 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Signs and verifies the sessions that clients send. The text is base64url of the session and a MAC. It is not encrypted, because it contains no secret. It does not show whether the session was ended by logout. Thread-safe. */
+/**
+ * Signs and verifies the sessions that clients send. The text is base64url of the session and a
+ * MAC. It is not encrypted, because it contains no secret. It does not show whether the session was
+ * ended by logout. Thread-safe.
+ */
 public final class SessionSigner {
   public static final int TEXT_LENGTH_MAX = 2048;
   public static final long LIFETIME_MILLIS = TimeUnit.HOURS.toMillis(12);

@@ -46,7 +46,9 @@ public record SetRestaurantOwner(String restaurantId, String accountId) implemen
   }
 
   private static OwnedRestaurantsFact owned(ForcedState state, String accountId) {
-    return state.find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class).orElse(OwnedRestaurantsFact.NONE);
+    return state
+        .find(AccountFacts.ownedKey(accountId), OwnedRestaurantsFact.class)
+        .orElse(OwnedRestaurantsFact.NONE);
   }
 
   @Override

@@ -13,7 +13,8 @@ import java.util.TreeSet;
  *
  * @param job null to remove the account from the staff
  */
-public record SetStaffRole(String restaurantId, String accountId, StaffRole job) implements ForcedOperation {
+public record SetStaffRole(String restaurantId, String accountId, StaffRole job)
+    implements ForcedOperation {
 
   public SetStaffRole {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

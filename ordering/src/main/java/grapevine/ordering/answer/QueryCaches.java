@@ -1,12 +1,15 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.restaurants.RestaurantCaches;
-import grapevine.ordering.takings.TakingsCache;
-import grapevine.ordering.state.ReadCache;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.orders.OrderAnswerCache;
-/** Holds the caches of all features that the query threads of a replica manager share. Thread-safe. */
+import grapevine.ordering.restaurants.RestaurantCaches;
+import grapevine.ordering.reviews.Rating;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.ReadCache;
+import grapevine.ordering.takings.TakingsCache;
+
+/**
+ * Holds the caches of all features that the query threads of a replica manager share. Thread-safe.
+ */
 public final class QueryCaches {
   private final RestaurantCaches restaurants = new RestaurantCaches();
 

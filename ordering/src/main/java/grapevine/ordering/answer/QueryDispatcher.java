@@ -1,51 +1,50 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.state.CursorCodec;
-import grapevine.ordering.accounts.FactReader;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.GetContacts;
-import grapevine.ordering.deliveries.OfferAreaReader;
-import grapevine.ordering.deliveries.DeliveryQueryHandler;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.DeliveryQueryHandler;
+import grapevine.ordering.deliveries.OfferAreaReader;
 import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.erasure.ErasureReader;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailReader;
-import grapevine.ordering.messages.MessageQueryHandler;
 import grapevine.ordering.messages.MessageQuery;
-import grapevine.ordering.office.OfficeQueryHandler;
+import grapevine.ordering.messages.MessageQueryHandler;
 import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.OfficeQueryHandler;
 import grapevine.ordering.orders.BasketQueryHandler;
-import grapevine.ordering.orders.OrderQueryHandler;
-import grapevine.ordering.orders.OrderQueryDispatcher;
+import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderQueryDispatcher;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Durability;
-import grapevine.ordering.orders.OpenOrderLists;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.PlaceReader;
-import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.FavouriteReader;
-import grapevine.ordering.restaurants.RestaurantReader;
-import grapevine.ordering.restaurants.RestaurantQueryHandler;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantQueryHandler;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.ReceiptReader;
@@ -53,6 +52,7 @@ import grapevine.ordering.takings.TakingsReader;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
 import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.webhooks.WebhookQuery;
 import grapevine.ordering.webhooks.WebhookReader;
 import grapevine.protocol.Payload;
@@ -105,7 +105,8 @@ record QueryDispatcher(
     OrderReader reader = orders.orders();
     FactReader facts = orders.facts();
     OpenOrderLists lists = new OpenOrderLists(committed);
-    RestaurantReader restaurants = new RestaurantReader(committed, memory.restaurants(), catalogue.catalogue());
+    RestaurantReader restaurants =
+        new RestaurantReader(committed, memory.restaurants(), catalogue.catalogue());
     OfferAreaReader areas = new OfferAreaReader(lists, orders, restaurants);
     PlaceReader places = new PlaceReader(facts, catalogue.catalogue(), providers);
     ShopReader shops = new ShopReader(facts, restaurants, memory.restaurants().profiled());
@@ -142,7 +143,12 @@ record QueryDispatcher(
     }
     if (query instanceof OfficeQuery<?> asked) {
       return new OfficeQueryHandler(
-              committed, facts, orders, restaurants, memory.restaurants().profiled(), catalogue.catalogue())
+              committed,
+              facts,
+              orders,
+              restaurants,
+              memory.restaurants().profiled(),
+              catalogue.catalogue())
           .answer(asked);
     }
     if (query instanceof ErasureQuery<?> asked) {

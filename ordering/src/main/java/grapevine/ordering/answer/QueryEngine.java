@@ -1,10 +1,10 @@
 package grapevine.ordering.answer;
 
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Durability;
 import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.takings.TakingsReader;
@@ -34,7 +34,8 @@ public record QueryEngine(
   /** The same result as {@link #answer} if it is remembered, and empty otherwise. Reads no row. */
   public Optional<QueryResult> recall(Payload query, CommittedState state) {
     Durability safety = safety(state.timestamps());
-    return caches.orders()
+    return caches
+        .orders()
         .find(query, state, safety)
         .map(known -> result(known, state.timestamps(), safety));
   }
@@ -56,8 +57,8 @@ public record QueryEngine(
 
   /**
    * A list of restaurants has to read all that are new or have changed, and the sums of a year have
-   * to read all its orders. This reads a restaurant or a day ahead, on a thread that has nothing else to
-   * do. Returns false if there is none.
+   * to read all its orders. This reads a restaurant or a day ahead, on a thread that has nothing
+   * else to do. Returns false if there is none.
    */
   public boolean readAhead(CommittedState state) throws CommittedState.Outdated {
     OrderReader orders = OrderReader.once(state);

@@ -1,13 +1,13 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.ForcedFacts;
 import grapevine.common.Json;
-import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedFacts.LevelFact;
+import grapevine.ordering.execution.WorkListUpdater;
 import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.execution.WorkListUpdater;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
@@ -21,7 +21,10 @@ import grapevine.protocol.Payload;
 import java.util.List;
 import java.util.Optional;
 
-/** An in-memory store of committed rows. Queries read it with the same code as a real database, so a simulated disk gives the same answers. The caller decides which row replaces which. */
+/**
+ * An in-memory store of committed rows. Queries read it with the same code as a real database, so a
+ * simulated disk gives the same answers. The caller decides which row replaces which.
+ */
 public final class RowsInMemory {
   private final RecentRows rows = new RecentRows();
   private final WorkListUpdater openWork = new WorkListUpdater(RowsOnDisk.NONE);

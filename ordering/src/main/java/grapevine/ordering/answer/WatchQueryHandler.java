@@ -1,23 +1,23 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.accounts.FactReader;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Query;
-import grapevine.ordering.watch.ReadWatched;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.watch.WatchResult;
-import grapevine.ordering.watch.WatchTarget;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.deliveries.OfferAreaReader;
+import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPermissions;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.orders.OrderPermissions;
-import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.watch.ReadWatched;
+import grapevine.ordering.watch.WatchResult;
+import grapevine.ordering.watch.WatchTarget;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,7 +47,11 @@ final class WatchQueryHandler {
   }
 
   WatchQueryHandler(
-      OpenOrderLists lists, OrderQueryHandler orders, OfferAreaReader areas, FactReader facts, Dispatcher others) {
+      OpenOrderLists lists,
+      OrderQueryHandler orders,
+      OfferAreaReader areas,
+      FactReader facts,
+      Dispatcher others) {
     this.lists = lists;
     this.orders = orders;
     this.areas = areas;
@@ -65,7 +69,8 @@ final class WatchQueryHandler {
     return new ReadWatched.FoundWatched(sights, List.copyOf(bodies.values()));
   }
 
-  private WatchResult sight(ReadWatched.TargetRequest asked, long now) throws CommittedState.Outdated {
+  private WatchResult sight(ReadWatched.TargetRequest asked, long now)
+      throws CommittedState.Outdated {
     WatchTarget thing = asked.thing();
     ListCursor start = ListCursor.START;
     if (thing instanceof WatchTarget.OneOrder one) {
@@ -80,7 +85,8 @@ final class WatchQueryHandler {
     }
     if (thing instanceof WatchTarget.Offers offers) {
       int limit = offers.limit();
-      return list(asked, lists.offers(IndexKeys.ofDeliveries(), now, start, limit + 1), limit, null);
+      return list(
+          asked, lists.offers(IndexKeys.ofDeliveries(), now, start, limit + 1), limit, null);
     }
     if (thing instanceof WatchTarget.AreaOffers in) {
       int limit = OfferCell.OFFERS_MAX;
@@ -117,7 +123,10 @@ final class WatchQueryHandler {
    * @param listed one more than the limit, if the list has more
    */
   private WatchResult list(
-      ReadWatched.TargetRequest asked, List<WorkListEntry> listed, int limit, WatchResult.AllowedViewers parties)
+      ReadWatched.TargetRequest asked,
+      List<WorkListEntry> listed,
+      int limit,
+      WatchResult.AllowedViewers parties)
       throws CommittedState.Outdated {
     Set<Long> known = new HashSet<>(asked.known());
     List<Long> versions = new ArrayList<>();
@@ -130,7 +139,8 @@ final class WatchQueryHandler {
         body(asked.thing(), entry, known).ifPresent(versions::add);
       }
     }
-    return new WatchResult(versions, OpenOrderLists.nextCursor(listed, limit), false, parties, null);
+    return new WatchResult(
+        versions, OpenOrderLists.nextCursor(listed, limit), false, parties, null);
   }
 
   /** Sees to it that the front end has the order. Returns its version, unless it is left out. */
@@ -149,8 +159,7 @@ final class WatchQueryHandler {
       body = send(found.get());
     }
     if (list instanceof WatchTarget.AreaOffers in) {
-      WatchResult.Offer offer =
-          new WatchResult.Offer(areas.pickUp(in, entry), entry.atMillis());
+      WatchResult.Offer offer = new WatchResult.Offer(areas.pickUp(in, entry), entry.atMillis());
       bodies.put(
           body.version(),
           new WatchResult.OrderBody(body.version(), body.order(), offer, body.customer()));
@@ -175,6 +184,7 @@ final class WatchQueryHandler {
     WatchResult.Customer customer =
         new WatchResult.Customer(found.customerId(), found.placed().privacyOrNone().byAccount());
     return bodies.computeIfAbsent(
-        found.version(), version -> new WatchResult.OrderBody(version, found.order(), null, customer));
+        found.version(),
+        version -> new WatchResult.OrderBody(version, found.order(), null, customer));
   }
 }

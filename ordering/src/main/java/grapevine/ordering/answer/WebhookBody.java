@@ -1,10 +1,10 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.orders.OrderResponse;
-import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.state.CommittedState;
@@ -13,7 +13,8 @@ import grapevine.ordering.webhooks.WebhookEvent;
 import java.util.Optional;
 
 /**
- * Builds the JSON body of a webhook request. The body is rebuilt for each attempt, so no stored fact contains customer data.
+ * Builds the JSON body of a webhook request. The body is rebuilt for each attempt, so no stored
+ * fact contains customer data.
  *
  * @param timestamp when the event happened, in RFC 3339
  * @param data the order as its kitchen sees it now

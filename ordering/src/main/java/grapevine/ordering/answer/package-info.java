@@ -1,2 +1,5 @@
-/** Routes each query to the feature that answers it. {@link grapevine.ordering.answer.QueryEngine} is the entry point. */
+/**
+ * Routes each query to the feature that answers it. {@link grapevine.ordering.answer.QueryEngine}
+ * is the entry point.
+ */
 package grapevine.ordering.answer;

@@ -1,20 +1,20 @@
 package grapevine.ordering.audit;
 
-import grapevine.ordering.Operation;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
-import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.SettingsFact;
-import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.AuditedAction.Kind;
 import grapevine.ordering.office.SettingChange;
@@ -96,7 +96,8 @@ public final class AuditedActions {
   }
 
   private static Optional<AuditedAction> approval(ApproveCourier approve, ForcedState before) {
-    CourierApproval wanted = approve.approved() ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN;
+    CourierApproval wanted =
+        approve.approved() ? CourierApproval.APPROVED : CourierApproval.WITHDRAWN;
     Kind kind = approve.approved() ? Kind.COURIER_APPROVED : Kind.APPROVAL_WITHDRAWN;
     return living(approve.accountId(), before)
         .filter(account -> account.standingOrFirst().approval() != wanted)
@@ -129,29 +130,34 @@ public final class AuditedActions {
 
   private static Optional<AuditedAction> settings(List<SettingChange> changes) {
     return when(
-        !changes.isEmpty(), AuditedAction.of(Kind.SETTINGS, null, null, null).with("changes", changes));
+        !changes.isEmpty(),
+        AuditedAction.of(Kind.SETTINGS, null, null, null).with("changes", changes));
   }
 
   /** The erasure's own fact has all ids of its scope. */
   private static AuditedAction erasure(RequestErasure ask) {
     List<String> orders = ask.scope().orderIds();
     String only = orders.size() == 1 ? orders.get(0) : null;
-    return AuditedAction.of(Kind.ERASURE, ask.scope().accountId(), null, only).with("erasureId", ask.id());
+    return AuditedAction.of(Kind.ERASURE, ask.scope().accountId(), null, only)
+        .with("erasureId", ask.id());
   }
 
   private static Optional<AuditedAction> ofOrder(Operation operation) {
     String orderId = operation.orderId();
     if (operation instanceof RefundOrder refund) {
       return Optional.of(
-          AuditedAction.of(Kind.REFUND, null, refund.restaurantId(), orderId).with("pence", refund.pence()));
+          AuditedAction.of(Kind.REFUND, null, refund.restaurantId(), orderId)
+              .with("pence", refund.pence()));
     }
     if (operation instanceof MarkRefundRepaid mark) {
       return Optional.of(
-          AuditedAction.of(Kind.REFUND_REPAID, null, null, orderId).with("refundId", mark.refundId()));
+          AuditedAction.of(Kind.REFUND_REPAID, null, null, orderId)
+              .with("refundId", mark.refundId()));
     }
     if (operation instanceof RemoveOrderItems shorten) {
       return Optional.of(
-          AuditedAction.of(Kind.ORDER_SHORTENED, null, null, orderId).with("lines", shorten.lines()));
+          AuditedAction.of(Kind.ORDER_SHORTENED, null, null, orderId)
+              .with("lines", shorten.lines()));
     }
     return when(
         operation instanceof OrderCommand command && command.kind() == OrderCommandKind.CANCEL,

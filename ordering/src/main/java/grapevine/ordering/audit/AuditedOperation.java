@@ -1,19 +1,21 @@
 package grapevine.ordering.audit;
 
-import grapevine.ordering.office.AuditedAction;
-import grapevine.ordering.office.AuditEntry;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
+import grapevine.ordering.office.AuditEntry;
+import grapevine.ordering.office.AuditedAction;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Forced update: wraps a privileged operation. A single decision executes the operation and writes its {@link AuditEntry}, so neither happens without the other. The result is that of the wrapped operation.
+ * Forced update: wraps a privileged operation. A single decision executes the operation and writes
+ * its {@link AuditEntry}, so neither happens without the other. The result is that of the wrapped
+ * operation.
  *
  * @param by the account; null for the cluster's credential
  * @param operation a forced one, or the event by which an operator corrects an order

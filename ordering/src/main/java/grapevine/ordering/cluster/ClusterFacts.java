@@ -4,7 +4,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The stored facts about the cluster itself, and their keys. They are stored on disk, so they must never change. */
+/**
+ * The stored facts about the cluster itself, and their keys. They are stored on disk, so they must
+ * never change.
+ */
 public final class ClusterFacts {
 
   /** Longer than a certificate is valid, and an invitation before it. */
@@ -13,7 +16,8 @@ public final class ClusterFacts {
   private ClusterFacts() {}
 
   /**
-   * The processes that were removed from the cluster, each with the time up to which its invitations are revoked. They are sorted, so equal facts have equal bytes.
+   * The processes that were removed from the cluster, each with the time up to which its
+   * invitations are revoked. They are sorted, so equal facts have equal bytes.
    *
    * @param processes by role and name, with a blank between
    */
@@ -42,5 +46,4 @@ public final class ClusterFacts {
   public static String retiredKey() {
     return "retired";
   }
-
 }

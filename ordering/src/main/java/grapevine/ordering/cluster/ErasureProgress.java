@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * A stored fact: a counter of the steps of all erasures, and the last step that each member has confirmed. Each step carries the counter value (the turn) that its member read, so a step based on a stale state is rejected.
+ * A stored fact: a counter of the steps of all erasures, and the last step that each member has
+ * confirmed. Each step carries the counter value (the turn) that its member read, so a step based
+ * on a stale state is rejected.
  *
  * @param toConfirm the last turn in which an erasure entered a stage
  * @param toPurge the last turn in which an erasure began to wait for the members' files

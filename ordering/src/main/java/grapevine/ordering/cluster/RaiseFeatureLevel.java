@@ -1,15 +1,16 @@
 package grapevine.ordering.cluster;
 
-import grapevine.ordering.ForcedFacts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.protocol.Update;
 
 /**
- * Forced update: switches the cluster to a higher feature level, once all processes support it (R26).
+ * Forced update: switches the cluster to a higher feature level, once all processes support it
+ * (R26).
  *
  * @param isNew true if the cluster has no data yet; else null, and not written
  * @param retentionMonths with which a new cluster begins; null, and then not written, for none

@@ -7,7 +7,10 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
 import grapevine.protocol.Update;
 
-/** Forced update: removes a process from the cluster. Certificates from invitations issued up to this time are no longer accepted. A later invitation lets the process rejoin. */
+/**
+ * Forced update: removes a process from the cluster. Certificates from invitations issued up to
+ * this time are no longer accepted. A later invitation lets the process rejoin.
+ */
 public record RetireProcess(ProcessIdentity.Role role, String name, long atMillis)
     implements ClusterOperation {
 

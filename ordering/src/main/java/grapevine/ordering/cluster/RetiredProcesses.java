@@ -1,8 +1,8 @@
 package grapevine.ordering.cluster;
 
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
+import grapevine.ordering.state.CommittedStateSource;
 import java.util.Map;
 import java.util.stream.Collectors;
 

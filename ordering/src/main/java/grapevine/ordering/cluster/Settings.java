@@ -6,7 +6,8 @@ import grapevine.ordering.Query;
 import java.util.Objects;
 
 /**
- * The cluster's business settings: the values that operators have chosen, and defaults for the rest.
+ * The cluster's business settings: the values that operators have chosen, and defaults for the
+ * rest.
  *
  * @param openToCouriers whether couriers who have signed up work without an approval
  * @param postcodeLookups whether postcodes are sent to an outside provider

@@ -1,2 +1,4 @@
-/** Cluster-wide state: the feature level, settings, retired processes and the progress of erasures. */
+/**
+ * Cluster-wide state: the feature level, settings, retired processes and the progress of erasures.
+ */
 package grapevine.ordering.cluster;

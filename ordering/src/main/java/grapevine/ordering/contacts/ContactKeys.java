@@ -3,7 +3,9 @@ package grapevine.ordering.contacts;
 import grapevine.common.Hash128;
 import grapevine.ordering.IndexKeys;
 
-/** The keys under which contacts are indexed. They are stored on disk, so they must never change. */
+/**
+ * The keys under which contacts are indexed. They are stored on disk, so they must never change.
+ */
 public final class ContactKeys {
   /** The e-mail addresses and subscriptions of all customers. */
   static final long CUSTOMERS = IndexKeys.of("contacts/customers");

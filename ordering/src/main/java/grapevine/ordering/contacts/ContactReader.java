@@ -1,15 +1,15 @@
 package grapevine.ordering.contacts;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.Position;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
-import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.state.LastWriteRegisters;
-import grapevine.ordering.Position;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads e-mail addresses, push subscriptions and saved addresses from one committed state. Lists are sorted newest first. */
+/**
+ * Reads e-mail addresses, push subscriptions and saved addresses from one committed state. Lists
+ * are sorted newest first.
+ */
 public record ContactReader(FactReader facts) {
   /** The most changes of one person or kitchen that are looked at. Older ones are forgotten. */
   private static final int CHANGES_MAX = 500;

@@ -8,7 +8,8 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced update: removes a push subscription that the push service has reported as gone. If the browser subscribes again later, the new subscription is used.
+ * Forced update: removes a push subscription that the push service has reported as gone. If the
+ * browser subscribes again later, the new subscription is used.
  *
  * @param subscribedAtMillis the time of the {@link SetSubscription} that was tried
  */
@@ -20,7 +21,10 @@ public record DropSubscription(String person, String id, long subscribedAtMillis
     Bounds.required("id", id, Bounds.ID_CHARS);
   }
 
-  /** Marks a push subscription as gone. The fact's key contains a hash of the device's address, so it is erased with the person. */
+  /**
+   * Marks a push subscription as gone. The fact's key contains a hash of the device's address, so
+   * it is erased with the person.
+   */
   record Dropped(long subscribedAtMillis, String audience) {}
 
   public static DropSubscription of(SetSubscription gone) {

@@ -22,7 +22,10 @@ public record PushSubscription(
     Bounds.required("auth", auth, Bounds.ID_CHARS);
   }
 
-  /** The kind of notifications that a browser subscribes to. A browser has one subscription for each purpose. */
+  /**
+   * The kind of notifications that a browser subscribes to. A browser has one subscription for each
+   * purpose.
+   */
   public enum Purpose {
     /** The steps of the person's own orders. */
     CUSTOMER,
@@ -33,7 +36,8 @@ public record PushSubscription(
   }
 
   /**
-   * The area for which a courier wants notifications: a radius around a position, or a list of postcode districts.
+   * The area for which a courier wants notifications: a radius around a position, or a list of
+   * postcode districts.
    *
    * @param centre null if only the districts count
    * @param districts with a centre, they count only for restaurants without a position

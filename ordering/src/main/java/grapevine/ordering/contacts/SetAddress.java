@@ -2,13 +2,14 @@ package grapevine.ordering.contacts;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 
 /**
- * Saves or removes one of an account's delivery addresses. For each id, the newest by (Lamport timestamp, call id) wins.
+ * Saves or removes one of an account's delivery addresses. For each id, the newest by (Lamport
+ * timestamp, call id) wins.
  *
  * @param address null removes it
  */

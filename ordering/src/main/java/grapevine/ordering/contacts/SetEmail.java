@@ -2,10 +2,10 @@ package grapevine.ordering.contacts;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 
 /**
  * Sets or removes a person's e-mail address. The newest by (Lamport timestamp, call id) wins.

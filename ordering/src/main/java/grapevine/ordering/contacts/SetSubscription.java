@@ -2,15 +2,16 @@ package grapevine.ordering.contacts;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.Optional;
 
 /**
- * Sets or removes one of a person's push subscriptions. For each id, the newest by (Lamport timestamp, call id) wins.
+ * Sets or removes one of a person's push subscriptions. For each id, the newest by (Lamport
+ * timestamp, call id) wins.
  *
  * @param restaurantId null unless it is for a kitchen
  * @param push null removes it

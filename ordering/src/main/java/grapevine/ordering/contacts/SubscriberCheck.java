@@ -1,16 +1,19 @@
 package grapevine.ordering.contacts;
 
-import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.Position;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Checks whether anybody has subscribed to notifications about an order that is placed now. Every order needs this check, so results are cached until a contact changes. */
+/**
+ * Checks whether anybody has subscribed to notifications about an order that is placed now. Every
+ * order needs this check, so results are cached until a contact changes.
+ */
 public record SubscriberCheck(ContactReader contacts) {
   /** The areas for which couriers have subscribed to notifications. */
   private record Areas(boolean isEverywhere, List<PushSubscription.Area> areas) {}

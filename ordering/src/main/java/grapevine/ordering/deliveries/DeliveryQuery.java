@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderPage;
@@ -42,7 +42,9 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * Lists the last day's deliveries that a courier can claim. The list for all restaurants starts with the most recently accepted order. The list for one restaurant starts with the most recently placed order.
+   * Lists the last day's deliveries that a courier can claim. The list for all restaurants starts
+   * with the most recently accepted order. The list for one restaurant starts with the most
+   * recently placed order.
    *
    * @param restaurantId null for all restaurants
    * @param own true for one of that restaurant's own drivers; else null, and not written

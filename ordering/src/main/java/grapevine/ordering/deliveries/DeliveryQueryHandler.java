@@ -1,22 +1,22 @@
 package grapevine.ordering.deliveries;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderPermissions;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.orders.OrderPermissions;
 import grapevine.ordering.orders.OrderView;
-import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.LinkedHashMap;
@@ -107,7 +107,9 @@ public record DeliveryQueryHandler(
       }
     }
     String next =
-        rows.size() > list.limit() ? CursorCodec.encode(ListCursor.at(rows.get(list.limit() - 1))) : null;
+        rows.size() > list.limit()
+            ? CursorCodec.encode(ListCursor.at(rows.get(list.limit() - 1)))
+            : null;
     return new OrderQuery.FoundOrders(new OrderPage(List.copyOf(page.values()), next));
   }
 }

@@ -1,15 +1,16 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.watch.WatchTarget;
-import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.Position;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.watch.WatchTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The area in which a courier picks up orders: a list of postcode districts, or a straight-line radius around a position.
+ * The area in which a courier picks up orders: a list of postcode districts, or a straight-line
+ * radius around a position.
  *
  * @param centre null if only the districts count
  * @param districts with a centre, they count only for restaurants without a position

@@ -1,28 +1,32 @@
 package grapevine.ordering.deliveries;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
-import grapevine.ordering.watch.WatchTarget;
+import grapevine.ordering.Position;
+import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.orders.OrderView;
-import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.watch.WatchTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Finds the delivery offers in a courier's area, by map cell and postcode district, from one committed state. */
-public record OfferAreaReader(OpenOrderLists lists, OrderQueryHandler orders, RestaurantReader kitchens) {
+/**
+ * Finds the delivery offers in a courier's area, by map cell and postcode district, from one
+ * committed state.
+ */
+public record OfferAreaReader(
+    OpenOrderLists lists, OrderQueryHandler orders, RestaurantReader kitchens) {
   private record NearbyOffer(ListCursor rank, int metres, WorkListEntry listing) {}
 
   public Answer answer(DeliveryQuery.ListOffersNear list) throws CommittedState.Outdated {
@@ -40,7 +44,8 @@ public record OfferAreaReader(OpenOrderLists lists, OrderQueryHandler orders, Re
         metres.add(offer.metres);
       }
     }
-    String next = near.size() > list.limit() ? CursorCodec.encode(near.get(list.limit() - 1).rank) : null;
+    String next =
+        near.size() > list.limit() ? CursorCodec.encode(near.get(list.limit() - 1).rank) : null;
     return new DeliveryQuery.FoundOffers(new OrderPage(page, next), metres);
   }
 
@@ -48,7 +53,8 @@ public record OfferAreaReader(OpenOrderLists lists, OrderQueryHandler orders, Re
    * Null if it is not known. An order that names neither a position nor a district is where its
    * restaurant is now.
    */
-  public Position pickUp(WatchTarget.AreaOffers part, WorkListEntry offer) throws CommittedState.Outdated {
+  public Position pickUp(WatchTarget.AreaOffers part, WorkListEntry offer)
+      throws CommittedState.Outdated {
     if (offer.pickUp() != null || part.district() != null) {
       return offer.pickUp();
     }

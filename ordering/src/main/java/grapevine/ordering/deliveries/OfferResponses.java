@@ -1,10 +1,11 @@
 package grapevine.ordering.deliveries;
 
-import grapevine.ordering.orders.OrderResponse;
-import java.util.stream.IntStream;
-import java.util.List;
-import grapevine.ordering.orders.Order;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderResponse;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /** Converts delivery offers to the form in which the API returns them. */
 public final class OfferResponses {
   private OfferResponses() {}

@@ -1,11 +1,11 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.cluster.ErasureProgress;
 
 /**
  * Forced update: an erasure enters its next stage.

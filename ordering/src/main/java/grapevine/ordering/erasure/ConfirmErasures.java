@@ -1,10 +1,10 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.cluster.ErasureProgress;
 
 /**
  * Forced update: a member reports its progress with all erasures.

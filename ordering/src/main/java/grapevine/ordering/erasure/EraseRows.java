@@ -1,16 +1,17 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
- * Forced update: erases a batch of rows for an erasure. The rows are listed explicitly and have reached every member, so all members erase the same rows (R28).
+ * Forced update: erases a batch of rows for an erasure. The rows are listed explicitly and have
+ * reached every member, so all members erase the same rows (R28).
  *
  * @param turn of {@link ErasureProgress}, as the member has read it
  * @param rows the call ids of operations and facts

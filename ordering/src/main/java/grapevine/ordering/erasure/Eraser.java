@@ -1,11 +1,11 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.RendezvousRanking;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
@@ -20,7 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Drives erasures of personal data forward on one member (R27 to R29). It does no I/O, so the simulator runs it too. Each poll reads one committed state and proposes at most one step. A step may be lost or repeated, because the stored facts record the remaining work. One thread owns it. */
+/**
+ * Drives erasures of personal data forward on one member (R27 to R29). It does no I/O, so the
+ * simulator runs it too. Each poll reads one committed state and proposes at most one step. A step
+ * may be lost or repeated, because the stored facts record the remaining work. One thread owns it.
+ */
 public final class Eraser {
   /**
    * Front ends trust a session for five seconds, and a call that they have begun takes two more.
@@ -28,7 +32,8 @@ public final class Eraser {
   static final long SESSION_MILLIS = 10_000;
 
   /** How long a member waits for one that is there, is ranked before it, and takes no step. */
-  private static final RendezvousRanking TURNS = new RendezvousRanking("grapevine/erasure/1", 5_000);
+  private static final RendezvousRanking TURNS =
+      new RendezvousRanking("grapevine/erasure/1", 5_000);
 
   /** A member that purges keeps new rows in memory, so retention pauses this long between steps. */
   static final long PURGE_PAUSE_MILLIS = 10_000;
@@ -170,7 +175,8 @@ public final class Eraser {
     }
     boolean isStageOver =
         switch (erasure.stage()) {
-          case ASKED -> new PersonalRowFinder(erasure.scope(), state).openOrders(nowMillis).isEmpty();
+          case ASKED ->
+              new PersonalRowFinder(erasure.scope(), state).openOrders(nowMillis).isEmpty();
           case GATHERING ->
               (erasure.scope().accountId() == null
                       || haveSessionsEnded(erasure, turns.turn(), nowMillis))

@@ -1,21 +1,22 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
-import grapevine.protocol.MemberId;
-import grapevine.protocol.Member;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.WorkListFact;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListFact;
 import grapevine.protocol.CallId;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The stored record of a request to erase a person's data or old orders, with its progress. An erasure is an immediate update in the paper's terms.
+ * The stored record of a request to erase a person's data or old orders, with its progress. An
+ * erasure is an immediate update in the paper's terms.
  *
  * @param turn of {@link ErasureProgress}, when it entered its stage
  * @param stageAtMillis when it entered its stage
@@ -62,7 +63,10 @@ public record Erasure(
     }
   }
 
-  /** A stored fact: an erasure has erased its last row. The fact's own row gives the position in the forced sequence at which that happened. */
+  /**
+   * A stored fact: an erasure has erased its last row. The fact's own row gives the position in the
+   * forced sequence at which that happened.
+   */
   record AllRowsErased() {
     static String key(String erasureId) {
       return ForcedFacts.key("erasure-emptied", erasureId);

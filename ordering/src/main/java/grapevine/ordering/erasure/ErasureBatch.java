@@ -1,12 +1,12 @@
 package grapevine.ordering.erasure;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.OrderReader;
-import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.Redaction;
 import grapevine.protocol.CallId;
 import java.util.LinkedHashSet;
 import java.util.List;

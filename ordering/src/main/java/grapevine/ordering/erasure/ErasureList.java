@@ -13,7 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The erasures that must be repeated after a backup is restored (R30). The list contains no personal data, so it may be kept longer than any backup. Copies of any age can be merged in any order. {@link ErasureListFormat} defines its file format.
+ * The erasures that must be repeated after a backup is restored (R30). The list contains no
+ * personal data, so it may be kept longer than any backup. Copies of any age can be merged in any
+ * order. {@link ErasureListFormat} defines its file format.
  *
  * @param entries the oldest first, each id once, and of retention only the one that reaches
  *     furthest
@@ -43,7 +45,9 @@ public record ErasureList(List<Entry> entries) {
         return Optional.empty();
       }
       Set<String> guests = new TreeSet<>(scope.guestIds());
-      formerGuest(scope, state).filter(id -> guests.size() < ErasureScope.IDS_MAX).ifPresent(guests::add);
+      formerGuest(scope, state)
+          .filter(id -> guests.size() < ErasureScope.IDS_MAX)
+          .ifPresent(guests::add);
       return Optional.of(new Entry(erasure.id(), erasure.askedAtMillis(), with(scope, guests)));
     }
 

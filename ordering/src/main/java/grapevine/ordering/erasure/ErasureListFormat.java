@@ -2,8 +2,8 @@ package grapevine.ordering.erasure;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +19,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Reads and writes the file format of an {@link ErasureList}: a header, one line with a checksum for each erasure, and a last line with their count. The file is needed after a disaster, so the intact lines of a damaged file are still read. Later releases must read this format.
+ * Reads and writes the file format of an {@link ErasureList}: a header, one line with a checksum
+ * for each erasure, and a last line with their count. The file is needed after a disaster, so the
+ * intact lines of a damaged file are still read. Later releases must read this format.
  *
  * @param clusterId of the cluster whose list it is
  * @param damage what is wrong with the file, as in "is cut off"; empty if it is whole
@@ -40,7 +42,10 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
   private static final Pattern ENTRY = Pattern.compile("(\\{.*\\})\\s+(\\p{XDigit}{8})");
   private static final Pattern END = Pattern.compile("End of (\\d{1,9})");
 
-  /** The file is not an erasure list that this release can read. The message is worded to follow the file's name. */
+  /**
+   * The file is not an erasure list that this release can read. The message is worded to follow the
+   * file's name.
+   */
   public static final class Refused extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -9,7 +9,8 @@ public final class ErasureOperations {
   public static final List<OperationType> TYPES =
       List.of(
           new OperationType("ask-erasure", RequestErasure.class).since(FeatureLevel.SIXTH),
-          new OperationType("ask-retention", RequestRetentionErasure.class).since(FeatureLevel.SIXTH),
+          new OperationType("ask-retention", RequestRetentionErasure.class)
+              .since(FeatureLevel.SIXTH),
           new OperationType("advance-erasure", AdvanceErasure.class).since(FeatureLevel.SIXTH),
           new OperationType("erase-rows", EraseRows.class).since(FeatureLevel.SIXTH),
           new OperationType("confirm-erasures", ConfirmErasures.class).since(FeatureLevel.SIXTH));

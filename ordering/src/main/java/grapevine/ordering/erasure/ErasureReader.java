@@ -1,29 +1,29 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.state.CursorCodec;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.places.OpenDataMode;
-import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
@@ -36,7 +36,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Answers each {@link ErasureQuery} from one committed state. */
-public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens, OpenDataMode providers) {
+public record ErasureReader(
+    OrderQueryHandler orders, RestaurantReader kitchens, OpenDataMode providers) {
   /** Among so many accounts, an operator who erases their own has to have a successor. */
   private static final int ACCOUNTS_MAX = 20_000;
 
@@ -61,8 +62,10 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
       return list(list);
     }
     if (query instanceof ErasureQuery.GetPersonalData get) {
-      PersonalDataPage.Cursor from = Objects.requireNonNullElse(get.after(), PersonalDataPage.Cursor.START);
-      return new ErasureQuery.FoundPersonalData(new ExportPageReader(get.scope(), orders).read(from));
+      PersonalDataPage.Cursor from =
+          Objects.requireNonNullElse(get.after(), PersonalDataPage.Cursor.START);
+      return new ErasureQuery.FoundPersonalData(
+          new ExportPageReader(get.scope(), orders).read(from));
     }
     Settings settings = facts.settings();
     return new ErasureQuery.FoundPrivacy(
@@ -71,7 +74,8 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
 
   private FoundErasure found(Erasure erasure, long atMillis) throws CommittedState.Outdated {
     List<MemberId> missing =
-        erasure.missing(ErasureProgress.<CommittedState.Outdated>in(state()::fact), state().members());
+        erasure.missing(
+            ErasureProgress.<CommittedState.Outdated>in(state()::fact), state().members());
     // A guest can order again while the erasure runs, and then it waits again.
     boolean mayWait = erasure.stage().compareTo(Erasure.Stage.PURGING) < 0;
     return new FoundErasure(
@@ -109,7 +113,9 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
       items.add(found(erasure, list.atMillis()));
     }
     String next =
-        rows.size() > list.limit() ? CursorCodec.encode(ListCursor.at(rows.get(list.limit() - 1))) : null;
+        rows.size() > list.limit()
+            ? CursorCodec.encode(ListCursor.at(rows.get(list.limit() - 1)))
+            : null;
     return new ErasureQuery.FoundErasures(items, next);
   }
 
@@ -145,7 +151,8 @@ public record ErasureReader(OrderQueryHandler orders, RestaurantReader kitchens,
       return erasures;
     }
     Optional<Erasure.LastForPerson> last =
-        state().fact(Erasure.LastForPerson.key(scope.persons().get(0)), Erasure.LastForPerson.class);
+        state()
+            .fact(Erasure.LastForPerson.key(scope.persons().get(0)), Erasure.LastForPerson.class);
     if (last.isPresent()) {
       state().fact(Erasure.key(last.get().erasureId()), Erasure.class).ifPresent(erasures::add);
     }

@@ -1,8 +1,8 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
@@ -12,7 +12,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Computes the steps with which a restore repeats the erasures in an erasure list, and finishes those that were incomplete in the backup (R30). No other process uses the state, so no step waits for confirmation. The steps depend only on the state and the list, so they are the same on every machine. */
+/**
+ * Computes the steps with which a restore repeats the erasures in an erasure list, and finishes
+ * those that were incomplete in the backup (R30). No other process uses the state, so no step waits
+ * for confirmation. The steps depend only on the state and the list, so they are the same on every
+ * machine.
+ */
 public final class ErasureReplay {
   /** At this time every order is long overdue, so none counts as open. */
   private static final long END_OF_TIME = Long.MAX_VALUE;

@@ -6,19 +6,19 @@ import grapevine.common.LruMaps;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.Operation;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.contacts.ContactKeys;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadNames;
-import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
@@ -34,7 +34,10 @@ import java.util.TreeMap;
 /**
  * Finds the next rows that an erasure of any scope has to erase.
  *
- * <p>No index lists orders by age. So this class scans the rows in the order in which this member executed them, and remembers the age of the oldest personal data in each block of rows. It rescans a block only when that data is due for erasure. No row is missed, whatever its restaurant and however late it arrived. An instance serves one database, and one thread owns it.
+ * <p>No index lists orders by age. So this class scans the rows in the order in which this member
+ * executed them, and remembers the age of the oldest personal data in each block of rows. It
+ * rescans a block only when that data is due for erasure. No row is missed, whatever its restaurant
+ * and however late it arrived. An instance serves one database, and one thread owns it.
  */
 public final class ErasureRowFinder {
   /** How many sequence numbers a block has. */
@@ -58,7 +61,8 @@ public final class ErasureRowFinder {
           OperationKind.FACT);
 
   /**
-   * The age of the oldest personal data in each scanned block of rows. It stays valid for the same database, because no change makes a row older.
+   * The age of the oldest personal data in each scanned block of rows. It stays valid for the same
+   * database, because no change makes a row older.
    *
    * @param sequence of the last row that it covers
    * @param oldestMillis by the number of the block. Blocks without personal data of orders are left
@@ -131,7 +135,10 @@ public final class ErasureRowFinder {
     }
   }
 
-  /** One scan for rows to erase. Its methods add a row to the batch if it is due, and return the time from which the row's age is measured. */
+  /**
+   * One scan for rows to erase. Its methods add a row to the batch if it is due, and return the
+   * time from which the row's age is measured.
+   */
   private final class Search {
     private final long beforeMillis;
     private final CommittedState state;
@@ -256,8 +263,10 @@ public final class ErasureRowFinder {
             PagedRows.listed(state, RowsByPerson.by(person))
                 .filter(
                     row ->
-                        row.indexEntry().kind() == OperationKind.FACT && !PersonalRowFinder.isName(row));
-        PersonalRowFinder.each(List.of(mails, PersonalRowFinder.factsOf(person, state)), batch::add);
+                        row.indexEntry().kind() == OperationKind.FACT
+                            && !PersonalRowFinder.isName(row));
+        PersonalRowFinder.each(
+            List.of(mails, PersonalRowFinder.factsOf(person, state)), batch::add);
         rows.sort(Comparator.comparingLong(OperationRow::lamport));
         rows.forEach(batch::add);
       }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Resolves an account name, an id or a list of orders that an operator has entered to an {@link ErasureScope}. */
+/**
+ * Resolves an account name, an id or a list of orders that an operator has entered to an {@link
+ * ErasureScope}.
+ */
 record ErasureScopeResolver(FactReader facts) {
   Answer answer(ErasureQuery.FindScope find) throws CommittedState.Outdated {
     return find.account() == null ? ofOrders(find) : ofAccount(find.account());
@@ -52,14 +55,16 @@ record ErasureScopeResolver(FactReader facts) {
       }
     }
     // A caller's id is made from the phone number, and a scope is kept for ever.
-    new PersonalRowFinder(new ErasureScope(null, List.copyOf(callers), null, null), facts.committed())
+    new PersonalRowFinder(
+            new ErasureScope(null, List.copyOf(callers), null, null), facts.committed())
         .eachOrder(
             order -> {
               orders.add(DerivedIds.orderId(Hash128.of(order.callId())));
               return orders.size() <= ErasureScope.IDS_MAX;
             });
     if (accounts.size() > 1) {
-      return invalid("These orders belong to several accounts. Enter the orders of one account at a time.");
+      return invalid(
+          "These orders belong to several accounts. Enter the orders of one account at a time.");
     }
     if (orders.size() > ErasureScope.IDS_MAX) {
       return invalid("These callers have more than 1,000 orders. Erase some by their ids first.");

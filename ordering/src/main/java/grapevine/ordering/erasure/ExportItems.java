@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountFacts;
-import grapevine.ordering.accounts.CourierApproval;
-import grapevine.ordering.accounts.Author;
-import grapevine.ordering.accounts.StaffRole;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.AccountStatus;
-import grapevine.ordering.orders.OrderResponse;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.CourierApproval;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SavedAddress;
 import grapevine.ordering.contacts.SetAddress;
@@ -26,6 +26,7 @@ import grapevine.ordering.messages.Notice;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
@@ -34,7 +35,6 @@ import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.Review;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Converts rows to the items of a personal data export. It leaves out secrets: passwords and device keys. */
+/**
+ * Converts rows to the items of a personal data export. It leaves out secrets: passwords and device
+ * keys.
+ */
 final class ExportItems {
   private ExportItems() {}
 
@@ -84,7 +87,8 @@ final class ExportItems {
   /** An offer still has the customer's postcode, and reasons, which can name anybody. */
   static Item delivery(Order order) {
     ObjectNode json =
-        Json.mapper().valueToTree(OrderResponse.of(OrderView.OFFER.show(order), order.durability()));
+        Json.mapper()
+            .valueToTree(OrderResponse.of(OrderView.OFFER.show(order), order.durability()));
     json.putNull("postcode").path("events").forEach(event -> ((ObjectNode) event).remove("reason"));
     return item(Part.DELIVERIES, order.id(), json);
   }

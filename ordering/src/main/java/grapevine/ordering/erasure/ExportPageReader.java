@@ -1,20 +1,20 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.erasure.PersonalDataPage.Cursor;
-import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads one page of a personal data export, from the same rows that an erasure would remove. An instance can be used only once. */
+/**
+ * Reads one page of a personal data export, from the same rows that an erasure would remove. An
+ * instance can be used only once.
+ */
 final class ExportPageReader {
   /** So a page holds up the other queries for a few milliseconds only. */
   private static final int ROWS_MAX = 100;
@@ -93,7 +96,9 @@ final class ExportPageReader {
         facts
             .find(AccountFacts.ownedKey(id), AccountFacts.OwnedRestaurantsFact.class)
             .orElse(AccountFacts.OwnedRestaurantsFact.NONE);
-    facts.account(id).ifPresent(account -> add(ExportItems.account(account, owned.restaurantIds())));
+    facts
+        .account(id)
+        .ifPresent(account -> add(ExportItems.account(account, owned.restaurantIds())));
   }
 
   private boolean addOrder(OperationRow row) throws CommittedState.Outdated {

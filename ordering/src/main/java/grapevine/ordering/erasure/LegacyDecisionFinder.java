@@ -1,13 +1,17 @@
 package grapevine.ordering.erasure;
 
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;
 
-/** Finds the stored results of forced updates that were decided below feature level 6. Their request hashes could be used to confirm a guessed name, but they are not indexed by person. So they are found through the facts that they wrote. */
+/**
+ * Finds the stored results of forced updates that were decided below feature level 6. Their request
+ * hashes could be used to confirm a guessed name, but they are not indexed by person. So they are
+ * found through the facts that they wrote.
+ */
 final class LegacyDecisionFinder {
   /** A decision's row comes last, and no operation of those levels wrote more facts of a person. */
   private static final int ROWS_BEHIND_MAX = 4;

@@ -4,14 +4,14 @@ import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.payments.Payment;
-import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.Redaction;
 import grapevine.ordering.vouchers.VoucherCode;
 import grapevine.ordering.vouchers.VoucherFacts;
 import grapevine.protocol.MemberId;
@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds the rows related to an order that can contain personal data, except the order's own row. */
+/**
+ * Finds the rows related to an order that can contain personal data, except the order's own row.
+ */
 final class OrderRowFinder {
   private OrderRowFinder() {}
 

@@ -3,8 +3,10 @@ package grapevine.ordering.erasure;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.Operation;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.contacts.ContactKeys;
@@ -22,9 +24,7 @@ import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.CallId;
@@ -110,7 +110,8 @@ public record PersonalRowFinder(ErasureScope scope, CommittedState state) {
     for (String id : ids()) {
       // Names and their messages pass to the account that takes a guest over.
       boolean hasNames = !scope.guestIds().contains(id) || !isTakenOver(id);
-      lists.add(PagedRows.listed(state, RowsByPerson.by(id)).filter(row -> hasNames || !isName(row)));
+      lists.add(
+          PagedRows.listed(state, RowsByPerson.by(id)).filter(row -> hasNames || !isName(row)));
       String inbox = ThreadNames.inboxOf(id);
       if (hasNames) {
         lists.add(

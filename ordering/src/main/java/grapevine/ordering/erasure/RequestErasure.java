@@ -1,13 +1,14 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.cluster.ErasureProgress;
 
 /** Forced update: starts an erasure. It has no effect if an erasure with this id already exists. */
-public record RequestErasure(String id, ErasureScope scope, long atMillis) implements ForcedOperation {
+public record RequestErasure(String id, ErasureScope scope, long atMillis)
+    implements ForcedOperation {
 
   public RequestErasure {
     Bounds.required("id", id, Bounds.ID_CHARS);
@@ -22,7 +23,11 @@ public record RequestErasure(String id, ErasureScope scope, long atMillis) imple
       state.keep(
           Erasure.key(id),
           new Erasure(id, scope, Erasure.Stage.ASKED, turns.turn(), atMillis, atMillis, 0));
-      scope.persons().forEach(person -> state.keep(Erasure.LastForPerson.key(person), new Erasure.LastForPerson(id)));
+      scope
+          .persons()
+          .forEach(
+              person ->
+                  state.keep(Erasure.LastForPerson.key(person), new Erasure.LastForPerson(id)));
     }
     return ForcedResult.DONE;
   }

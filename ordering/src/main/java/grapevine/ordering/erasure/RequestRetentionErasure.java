@@ -7,19 +7,22 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.cluster.SettingsFact;
-import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.AuditEntry;
+import grapevine.ordering.office.AuditedAction;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Forced update: a member asks to erase orders that are older than the retention period. Erasing cannot be undone, so a single clock is not trusted. The erasure starts when a majority has asked with clocks that are less than a day apart, and it uses the earliest of these clocks.
+ * Forced update: a member asks to erase orders that are older than the retention period. Erasing
+ * cannot be undone, so a single clock is not trusted. The erasure starts when a majority has asked
+ * with clocks that are less than a day apart, and it uses the earliest of these clocks.
  *
  * @param member with its incarnation
  * @param majority how many members are one
  */
-public record RequestRetentionErasure(String member, long atMillis, int majority) implements ForcedOperation {
+public record RequestRetentionErasure(String member, long atMillis, int majority)
+    implements ForcedOperation {
 
   public RequestRetentionErasure {
     Bounds.required("member", member, Bounds.ID_CHARS);
@@ -51,8 +54,11 @@ public record RequestRetentionErasure(String member, long atMillis, int majority
         "e-" + Hash128.of("grapevine/retention/1", Json.bytes(last), Json.bytes(this)).base32();
     state.keep(RetentionState.KEY, new RetentionState(id, agreedMillis, months, new TreeMap<>()));
     AuditedAction auditedAction =
-        AuditedAction.of(AuditedAction.Kind.RETENTION, null, null, null).with("erasureId", id).with("months", months);
+        AuditedAction.of(AuditedAction.Kind.RETENTION, null, null, null)
+            .with("erasureId", id)
+            .with("months", months);
     new AuditEntry(null, agreedMillis, auditedAction).keep(id, state);
-    return new RequestErasure(id, RetentionState.dueAt(agreedMillis, months), agreedMillis).decide(state);
+    return new RequestErasure(id, RetentionState.dueAt(agreedMillis, months), agreedMillis)
+        .decide(state);
   }
 }

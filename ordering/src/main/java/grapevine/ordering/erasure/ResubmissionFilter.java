@@ -1,8 +1,9 @@
 package grapevine.ordering.erasure;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.contacts.SetAddress;
@@ -16,12 +17,11 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
-import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.Redaction;
 import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
@@ -33,7 +33,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Removes erased personal data from the updates that a retired member resubmits because no other member had them (R30). An erasure that erased its last row before the retirement had already collected all earlier updates. Any other erasure has missed these updates, so the member redacts them before they reach a different log. The filter does no I/O. Use one instance for all records of a retired member, in order. */
+/**
+ * Removes erased personal data from the updates that a retired member resubmits because no other
+ * member had them (R30). An erasure that erased its last row before the retirement had already
+ * collected all earlier updates. Any other erasure has missed these updates, so the member redacts
+ * them before they reach a different log. The filter does no I/O. Use one instance for all records
+ * of a retired member, in order.
+ */
 public final class ResubmissionFilter {
   private static final int PAGE = 200;
 
@@ -163,7 +169,8 @@ public final class ResubmissionFilter {
     }
 
     private boolean hasLastMissed(String personId) throws CommittedState.Outdated {
-      Optional<Erasure.LastForPerson> last = state.fact(Erasure.LastForPerson.key(personId), Erasure.LastForPerson.class);
+      Optional<Erasure.LastForPerson> last =
+          state.fact(Erasure.LastForPerson.key(personId), Erasure.LastForPerson.class);
       return last.isPresent() && hasMissed(last.get().erasureId());
     }
 

@@ -7,7 +7,10 @@ import grapevine.protocol.MemberId;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Decides when a member requests the erasure of orders that are older than the retention period. One thread owns it. */
+/**
+ * Decides when a member requests the erasure of orders that are older than the retention period.
+ * One thread owns it.
+ */
 final class RetentionScheduler {
   /** The pause after a search that has found nothing due. */
   private static final long REST_MILLIS = TimeUnit.HOURS.toMillis(1);
@@ -28,7 +31,8 @@ final class RetentionScheduler {
     return isSearching;
   }
 
-  Optional<RequestRetentionErasure> look(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+  Optional<RequestRetentionErasure> look(CommittedState state, long nowMillis)
+      throws CommittedState.Outdated {
     isSearching = false;
     Integer months =
         state

@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
  * @param months the retention for which the last one was asked
  * @param clocks by member: the time at which it has asked
  */
-record RetentionState(String erasureId, long askedAtMillis, int months, SortedMap<String, Long> clocks) {
+record RetentionState(
+    String erasureId, long askedAtMillis, int months, SortedMap<String, Long> clocks) {
   static final String KEY = ForcedFacts.key("retention");
   static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
 

@@ -1,28 +1,33 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.mail.AccountMail;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.reviews.WriteReview;
-import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.WorkListEntry;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Maintains a list for each person of the rows that the person has written or registered, and of the e-mails and push messages to a person or about an order. Both indexes of these rows are already used for threads and restaurants, so without these lists an export or an erasure would have to scan all rows. */
+/**
+ * Maintains a list for each person of the rows that the person has written or registered, and of
+ * the e-mails and push messages to a person or about an order. Both indexes of these rows are
+ * already used for threads and restaurants, so without these lists an export or an erasure would
+ * have to scan all rows.
+ */
 public final class RowsByPerson {
   /** The kinds of operations that have an author. */
   public static final List<OperationKind> KINDS =

@@ -1,12 +1,12 @@
 package grapevine.ordering.execution;
 
-import grapevine.ordering.Operation;
-import grapevine.ordering.ForcedState;
-import grapevine.ordering.ForcedResult;
-import grapevine.ordering.ForcedOperation;
-import grapevine.ordering.ErasedValues;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ErasedValues;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;

@@ -1,18 +1,18 @@
 package grapevine.ordering.execution;
 
-import grapevine.ordering.state.RowsOnDisk;
-import grapevine.ordering.state.Redaction;
-import grapevine.ordering.state.RecentRows;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedFacts.DecisionFact;
-import grapevine.ordering.Operation;
 import grapevine.ordering.ForcedFacts.LevelFact;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.outbox.LastBatch;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RecentRows;
+import grapevine.ordering.state.Redaction;
+import grapevine.ordering.state.RowsOnDisk;
 import grapevine.protocol.CallId;
 import grapevine.protocol.ExecutedOperations;
 import grapevine.protocol.ExecutedOperations.Execution;
@@ -133,7 +133,8 @@ public final class OrderingState implements Value, ExecutedOperations {
     } else {
       facts.keep(ForcedFacts.decisionKey(record.callId()), decision);
     }
-    // The order comes before its reservation, which WorkListUpdater would otherwise take for an orphan.
+    // The order comes before its reservation, which WorkListUpdater would otherwise take for an
+    // orphan.
     if (outcome.getsRow()) {
       putDecided(outcome.rowOf(record));
     }

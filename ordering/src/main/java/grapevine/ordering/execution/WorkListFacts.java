@@ -1,16 +1,16 @@
 package grapevine.ordering.execution;
 
-import grapevine.ordering.state.WorkListFact;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.common.Json;
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.OrderPaymentIssues;
+import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListFact;
 import grapevine.ordering.webhooks.Webhook;
 import java.util.List;
 import java.util.Map;

@@ -1,19 +1,19 @@
 package grapevine.ordering.execution;
 
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.state.WorkListChanges;
-import grapevine.ordering.state.RowsOnDisk;
-import grapevine.ordering.erasure.RowsByPerson;
-import grapevine.ordering.state.RowIndex;
-import grapevine.ordering.state.RecentRows;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
-import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.erasure.RowsByPerson;
 import grapevine.ordering.orders.OrderChange;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.orders.StartNotifications;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RecentRows;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.RowsOnDisk;
+import grapevine.ordering.state.WorkListChanges;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +23,10 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** Keeps the state of live orders and the work lists as rows are executed. Both are derived from the rows, so they are not part of the digest. Used by the core's thread. */
+/**
+ * Keeps the state of live orders and the work lists as rows are executed. Both are derived from the
+ * rows, so they are not part of the digest. Used by the core's thread.
+ */
 public final class WorkListUpdater {
   private final RowsOnDisk disk;
   private LongConsumer listener = list -> {};
@@ -165,7 +168,10 @@ public final class WorkListUpdater {
   }
 
   private Optional<OrderProgress> find(CallId order, long upTo, RecentRows recent) {
-    return recent.orders().find(order, upTo, OrderProgress.class).or(() -> read(order, upTo, recent));
+    return recent
+        .orders()
+        .find(order, upTo, OrderProgress.class)
+        .or(() -> read(order, upTo, recent));
   }
 
   private Optional<OrderProgress> read(CallId order, long upTo, RecentRows recent) {
@@ -192,14 +198,13 @@ public final class WorkListUpdater {
     return progress.map(OrderProgress::listings).orElse(List.of());
   }
 
-  /**
-   * A finished order is in no work list, but its restaurant's list of all orders shows it.
-   */
+  /** A finished order is in no work list, but its restaurant's list of all orders shows it. */
   private void wakeRestaurant(Optional<OrderProgress> progress) {
     progress.map(order -> order.placed().indexEntry().audience()).ifPresent(listener::accept);
   }
 
-  private void relist(List<WorkListEntry> before, List<WorkListEntry> now, long sequence, RecentRows recent) {
+  private void relist(
+      List<WorkListEntry> before, List<WorkListEntry> now, long sequence, RecentRows recent) {
     for (WorkListEntry old : before) {
       if (now.stream().noneMatch(old::hasPlaceOf)) {
         note(new WorkListChanges.Change(sequence, old, false), recent);

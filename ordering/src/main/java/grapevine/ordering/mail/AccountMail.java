@@ -2,13 +2,16 @@ package grapevine.ordering.mail;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.notifications.Notification;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The kinds of e-mail that concern an account and not an order. The names are stored on disk, as the subjects of outbox tasks. */
+/**
+ * The kinds of e-mail that concern an account and not an order. The names are stored on disk, as
+ * the subjects of outbox tasks.
+ */
 public enum AccountMail {
   CONFIRM,
   RESET,
@@ -33,7 +36,11 @@ public enum AccountMail {
   void want(Hash128 call, String personId, String address, long atMillis, ForcedState state) {
     Action.want(
         new Task(
-            taskId(call), Task.Kind.MAIL, Notification.MAIL_SERVER, name(), address + " " + personId),
+            taskId(call),
+            Task.Kind.MAIL,
+            Notification.MAIL_SERVER,
+            name(),
+            address + " " + personId),
         atMillis,
         state);
   }

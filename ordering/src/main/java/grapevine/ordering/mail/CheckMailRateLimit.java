@@ -9,8 +9,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Forced update: decides whether an e-mail about an order may be sent to an unconfirmed address. Only the order's first e-mail counts against the rate limits, so a customer who got the order confirmation also gets a later rejection. */
-public record CheckMailRateLimit(String taskId, String orderId, String occasion, HashedRecipient to, long atMillis)
+/**
+ * Forced update: decides whether an e-mail about an order may be sent to an unconfirmed address.
+ * Only the order's first e-mail counts against the rate limits, so a customer who got the order
+ * confirmation also gets a later rejection.
+ */
+public record CheckMailRateLimit(
+    String taskId, String orderId, String occasion, HashedRecipient to, long atMillis)
     implements ForcedOperation {
 
   public CheckMailRateLimit {
@@ -25,14 +30,21 @@ public record CheckMailRateLimit(String taskId, String orderId, String occasion,
     String key = MailFacts.admittedKey(orderId, to.hashes().mailbox());
     SortedMap<String, String> tasks =
         new TreeMap<>(
-            state.find(key, MailFacts.AllowedMails.class).orElse(MailFacts.AllowedMails.NONE).tasks());
-    Optional<UnsentReason> unsentReason = tasks.isEmpty() ? to.admit(atMillis, state) : Optional.empty();
+            state
+                .find(key, MailFacts.AllowedMails.class)
+                .orElse(MailFacts.AllowedMails.NONE)
+                .tasks());
+    Optional<UnsentReason> unsentReason =
+        tasks.isEmpty() ? to.admit(atMillis, state) : Optional.empty();
     if (unsentReason.isPresent()) {
       state.keep(
-          key, new MailFacts.AllowedMails(tasks, taskId, unsentReason.get(), ErasedValues.audienceOf(orderId)));
+          key,
+          new MailFacts.AllowedMails(
+              tasks, taskId, unsentReason.get(), ErasedValues.audienceOf(orderId)));
     } else {
       tasks.putIfAbsent(occasion, taskId);
-      state.keep(key, new MailFacts.AllowedMails(tasks, null, null, ErasedValues.audienceOf(orderId)));
+      state.keep(
+          key, new MailFacts.AllowedMails(tasks, null, null, ErasedValues.audienceOf(orderId)));
     }
     return ForcedResult.DONE;
   }

@@ -9,7 +9,11 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.RevokeResetLinks;
 
-/** Forced update: records that the owner of an e-mail address has confirmed it for this person, which also cancels an opt-out. For an account, the front end has also checked the password, and a new address revokes the account's password reset links. */
+/**
+ * Forced update: records that the owner of an e-mail address has confirmed it for this person,
+ * which also cancels an opt-out. For an account, the front end has also checked the password, and a
+ * new address revokes the account's password reset links.
+ */
 public record ConfirmEmailAddress(String personId, MailKeys.Hashes hashes, long atMillis)
     implements ForcedOperation {
 

@@ -38,7 +38,8 @@ public record HashedRecipient(String personId, MailKeys.Hashes hashes, String ne
     if (hindrance.isEmpty()) {
       subjects.forEach((limit, subject) -> limit.count(subject, personId, atMillis, state));
     }
-    new RecordUnsentMail(personId, hashes.address(), hindrance.orElse(null), atMillis).decide(state);
+    new RecordUnsentMail(personId, hashes.address(), hindrance.orElse(null), atMillis)
+        .decide(state);
     return hindrance;
   }
 }

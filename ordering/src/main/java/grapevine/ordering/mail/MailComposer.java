@@ -2,10 +2,10 @@ package grapevine.ordering.mail;
 
 import grapevine.ordering.Money;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.takings.Receipt;
-import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.text.TextCleaner;
 import java.net.URI;
 import java.util.ArrayList;
@@ -25,7 +25,14 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
     String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
     String order = "Your order " + news.receipt().number();
     List<String> parts = new ArrayList<>();
-    parts.add(order + " at " + name + " " + happened(notificationType) + "." + sequel(notificationType, news));
+    parts.add(
+        order
+            + " at "
+            + name
+            + " "
+            + happened(notificationType)
+            + "."
+            + sequel(notificationType, news));
     if (news.reason() != null) {
       parts.add(
           quotes
@@ -79,10 +86,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
           stoppable(
               site,
               "A test of the mail server",
-              List.of(
-                  "An operator of "
-                      + site
-                      + " sent this test e-mail. Sending e-mail works."));
+              List.of("An operator of " + site + " sent this test e-mail. Sending e-mail works."));
     };
   }
 

@@ -1,7 +1,7 @@
 package grapevine.ordering.mail;
 
-import grapevine.ordering.FactSource;
 import grapevine.ordering.ErasedValues;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import java.util.Collections;
@@ -13,7 +13,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The stored facts about e-mail, and their keys. They are stored on disk, so they must never change. They contain hashes of addresses, so each is indexed for erasure with {@link ErasedValues#audienceOf}. */
+/**
+ * The stored facts about e-mail, and their keys. They are stored on disk, so they must never
+ * change. They contain hashes of addresses, so each is indexed for erasure with {@link
+ * ErasedValues#audienceOf}.
+ */
 public final class MailFacts {
   private MailFacts() {}
 
@@ -25,10 +29,12 @@ public final class MailFacts {
    *
    * @param hindrance null if a later mail was let through
    */
-  public record LastUnsent(String address, UnsentReason hindrance, long atMillis, String audience) {}
+  public record LastUnsent(
+      String address, UnsentReason hindrance, long atMillis, String audience) {}
 
   /**
-   * An account that has confirmed an e-mail address; it may have changed its address since. Each account has its own fact, which is erased with the account.
+   * An account that has confirmed an e-mail address; it may have changed its address since. Each
+   * account has its own fact, which is erased with the account.
    *
    * @param turn the one that has confirmed last has the highest
    */
@@ -37,7 +43,10 @@ public final class MailFacts {
     static final AddressOwner NOBODY = new AddressOwner(null, 0, null);
   }
 
-  /** Records that a mailbox has opted out of e-mail. It is never erased, because the opt-out must still apply after everybody who entered the address is erased. */
+  /**
+   * Records that a mailbox has opted out of e-mail. It is never erased, because the opt-out must
+   * still apply after everybody who entered the address is erased.
+   */
   record OptOut(boolean stopped) {}
 
   /**
@@ -47,7 +56,10 @@ public final class MailFacts {
    * @param refusedTask the last task that a limit has kept back, for {@code hindrance}; or null
    */
   record AllowedMails(
-      SortedMap<String, String> tasks, String refusedTask, UnsentReason hindrance, String audience) {
+      SortedMap<String, String> tasks,
+      String refusedTask,
+      UnsentReason hindrance,
+      String audience) {
     static final AllowedMails NONE = new AllowedMails(new TreeMap<>(), null, null, null);
   }
 
@@ -75,13 +87,18 @@ public final class MailFacts {
     state.keep(
         holderKey(address, places.indexOf(replaced)),
         new AddressOwner(
-            accountId, Collections.max(places, byTurn).turn + 1, ErasedValues.audienceOf(accountId)));
+            accountId,
+            Collections.max(places, byTurn).turn + 1,
+            ErasedValues.audienceOf(accountId)));
   }
 
   private static List<AddressOwner> places(String address, ForcedState state) {
     return IntStream.range(0, AddressOwner.COUNT_MAX)
         .mapToObj(
-            place -> state.find(holderKey(address, place), AddressOwner.class).orElse(AddressOwner.NOBODY))
+            place ->
+                state
+                    .find(holderKey(address, place), AddressOwner.class)
+                    .orElse(AddressOwner.NOBODY))
         .toList();
   }
 
@@ -101,8 +118,7 @@ public final class MailFacts {
     return ForcedFacts.key("mail-admitted", orderId, mailbox);
   }
 
-  static <E extends Exception> boolean isStopped(String mailbox, FactSource<E> facts)
-      throws E {
+  static <E extends Exception> boolean isStopped(String mailbox, FactSource<E> facts) throws E {
     return facts.find(stoppedKey(mailbox), OptOut.class).filter(OptOut::stopped).isPresent();
   }
 }

@@ -10,7 +10,8 @@ public final class MailOperations {
       List.of(
           new OperationType("admit-mail", CheckMailRateLimit.class).since(FeatureLevel.SIXTH),
           new OperationType("note-kept-back", RecordUnsentMail.class).since(FeatureLevel.SIXTH),
-          new OperationType("request-mail", RequestConfirmationMail.class).since(FeatureLevel.SIXTH),
+          new OperationType("request-mail", RequestConfirmationMail.class)
+              .since(FeatureLevel.SIXTH),
           new OperationType("request-reset", RequestPasswordReset.class).since(FeatureLevel.SIXTH),
           new OperationType("confirm-address", ConfirmEmailAddress.class).since(FeatureLevel.SIXTH),
           new OperationType("stop-mail", SetMailOptOut.class).since(FeatureLevel.SIXTH));

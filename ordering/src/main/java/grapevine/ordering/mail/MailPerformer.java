@@ -1,25 +1,30 @@
 package grapevine.ordering.mail;
 
-import grapevine.ordering.accounts.OneTimeLink;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.restaurants.Catalogue;
-import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.contacts.ContactReader;
-import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.ActionPerformer;
-import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationReader;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Makes one attempt to send an e-mail. An e-mail about an order to an unconfirmed address needs an extra attempt: the first only submits {@link CheckMailRateLimit}, so that all members share one count. */
-public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) implements ActionPerformer {
+/**
+ * Makes one attempt to send an e-mail. An e-mail about an order to an unconfirmed address needs an
+ * extra attempt: the first only submits {@link CheckMailRateLimit}, so that all members share one
+ * count.
+ */
+public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo)
+    implements ActionPerformer {
   /** The waits between the attempts. Together they are nearly eight hours. */
   static final List<Duration> WAITS =
       Stream.of("5S", "30S", "2M", "5M", "15M", "30M", "1H", "2H", "4H")
@@ -34,7 +39,10 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
 
   private static final String STALE = "Not sent: it is out of date, or the address was changed.";
 
-  /** The result of preparing a mail task: either an e-mail to send, or an outcome that ends the task without sending. */
+  /**
+   * The result of preparing a mail task: either an e-mail to send, or an outcome that ends the task
+   * without sending.
+   */
   private record Draft(Attempt ending, Mail mail, HashedRecipient to) {
     static Draft unsent(Attempt ending) {
       return new Draft(ending, null, null);
@@ -136,7 +144,11 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
 
   /** Empty if the limits have let this task through. */
   private static Optional<Attempt> unadmitted(
-      String taskId, Notification notification, HashedRecipient to, FactReader facts, long nowMillis)
+      String taskId,
+      Notification notification,
+      HashedRecipient to,
+      FactReader facts,
+      long nowMillis)
       throws CommittedState.Outdated {
     MailFacts.AllowedMails admitted =
         facts
@@ -158,10 +170,13 @@ public record MailPerformer(MailSender sender, MailKeys keys, boolean isDemo) im
         taskId.equals(admitted.refusedTask())
             ? Attempt.givenUp("Not sent: " + admitted.hindrance().note())
             : Attempt.later(nowMillis)
-                .finding(new CheckMailRateLimit(taskId, notification.orderId(), notificationType, to, nowMillis)));
+                .finding(
+                    new CheckMailRateLimit(
+                        taskId, notification.orderId(), notificationType, to, nowMillis)));
   }
 
-  private static boolean isStopped(HashedRecipient to, FactReader facts) throws CommittedState.Outdated {
+  private static boolean isStopped(HashedRecipient to, FactReader facts)
+      throws CommittedState.Outdated {
     return MailFacts.<CommittedState.Outdated>isStopped(to.hashes().mailbox(), facts::find);
   }
 

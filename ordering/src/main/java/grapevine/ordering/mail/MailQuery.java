@@ -18,7 +18,9 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
 
   record FoundRecipient(Recipient recipient, boolean mailIsOn) implements Answer {}
 
-  /** Reads an order's status for a visitor who has opened the link in an e-mail about that order. */
+  /**
+   * Reads an order's status for a visitor who has opened the link in an e-mail about that order.
+   */
   @JsonTypeName("get-order-news")
   record GetOrderStatusText(String orderId) implements MailQuery<FoundOrderStatusText> {
     public GetOrderStatusText {

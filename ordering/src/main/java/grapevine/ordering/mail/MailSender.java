@@ -1,6 +1,9 @@
 package grapevine.ordering.mail;
 
-/** Delivers an e-mail to a mail server, with a timeout of 30 seconds. Several threads call it concurrently. */
+/**
+ * Delivers an e-mail to a mail server, with a timeout of 30 seconds. Several threads call it
+ * concurrently.
+ */
 public interface MailSender {
   /** For a replica manager that was given no mail server. */
   MailSender NONE =

@@ -1,10 +1,10 @@
 package grapevine.ordering.mail;
 
-import grapevine.ordering.BusinessDay;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Describes an order's status for an e-mail and for the page that the e-mail links to. It includes no text that the customer wrote, because a mistyped address would send it to a stranger.
+ * Describes an order's status for an e-mail and for the page that the e-mail links to. It includes
+ * no text that the customer wrote, because a mistyped address would send it to a stranger.
  *
  * @param phone the restaurant's; null if it has stated none
  * @param reached the statuses of the order's events, each once

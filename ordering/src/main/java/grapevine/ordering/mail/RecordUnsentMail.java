@@ -6,8 +6,11 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced update: records why an e-mail was not sent, so that the recipient can be shown the reason. */
-public record RecordUnsentMail(String personId, String address, UnsentReason hindrance, long atMillis)
+/**
+ * Forced update: records why an e-mail was not sent, so that the recipient can be shown the reason.
+ */
+public record RecordUnsentMail(
+    String personId, String address, UnsentReason hindrance, long atMillis)
     implements ForcedOperation {
 
   public RecordUnsentMail {
@@ -20,7 +23,9 @@ public record RecordUnsentMail(String personId, String address, UnsentReason hin
     String key = MailFacts.keptBackKey(personId);
     if (hindrance != null || state.get(key).isPresent()) {
       state.keep(
-          key, new MailFacts.LastUnsent(address, hindrance, atMillis, ErasedValues.audienceOf(personId)));
+          key,
+          new MailFacts.LastUnsent(
+              address, hindrance, atMillis, ErasedValues.audienceOf(personId)));
     }
     return ForcedResult.DONE;
   }

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Forced update: queues an e-mail with a password reset link, if the account has confirmed an address with its password. The result does not reveal whether an e-mail is sent. Operators get no such e-mail, because anyone who could read it, at the mail server or in the mailbox, would control the whole cluster.
+ * Forced update: queues an e-mail with a password reset link, if the account has confirmed an
+ * address with its password. The result does not reveal whether an e-mail is sent. Operators get no
+ * such e-mail, because anyone who could read it, at the mail server or in the mailbox, would
+ * control the whole cluster.
  *
  * @param accountId null if no account has the name
  * @param address the hash of what was typed, if that is an address; else null. It counts before the
@@ -70,7 +73,9 @@ public record RequestPasswordReset(
     int turn = account.standingOrFirst().passwordTurn();
     long expiry = atMillis + LINK_LIFE.toMillis();
     new IssueLink(
-            linkId, new OneTimeLink(OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry))
+            linkId,
+            new OneTimeLink(
+                OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry))
         .decide(state);
     AccountMail.RESET.want(call, account.id(), confirmed.get().address(), atMillis, state);
   }

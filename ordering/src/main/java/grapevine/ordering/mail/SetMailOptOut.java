@@ -5,7 +5,10 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced update: opts a mailbox out of all e-mail from the cluster, regardless of who enters the address, or opts it back in. */
+/**
+ * Forced update: opts a mailbox out of all e-mail from the cluster, regardless of who enters the
+ * address, or opts it back in.
+ */
 public record SetMailOptOut(String mailbox, boolean stopped) implements ForcedOperation {
 
   public SetMailOptOut {

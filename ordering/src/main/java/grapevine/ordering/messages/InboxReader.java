@@ -1,14 +1,14 @@
 package grapevine.ordering.messages;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.messages.MessageReader.Found;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -65,7 +65,8 @@ record InboxReader(CommittedState committed, OrderReader orders) {
     }
     Collections.reverse(shown);
     return new MessagePage(
-        shown, at < rows.size() ? CursorCodec.encode(CursorCodec.Tag.INBOX, rows.get(at - 1)) : null);
+        shown,
+        at < rows.size() ? CursorCodec.encode(CursorCodec.Tag.INBOX, rows.get(at - 1)) : null);
   }
 
   /** Returns the ids whose messages are in the viewer's inbox and not marked as read. */

@@ -1,14 +1,17 @@
 package grapevine.ordering.messages;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.List;
 
-/** Marks messages in an inbox as read. The messages are listed explicitly, because a message that arrives later can sort before one that was already read. */
+/**
+ * Marks messages in an inbox as read. The messages are listed explicitly, because a message that
+ * arrives later can sort before one that was already read.
+ */
 public record MarkRead(String inbox, List<String> ids, long atMillis) implements Operation {
   public static final OperationKind KIND = new OperationKind(12, "messages_read");
   static final OperationType TYPE =

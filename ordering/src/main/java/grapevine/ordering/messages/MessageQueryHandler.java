@@ -1,6 +1,5 @@
 package grapevine.ordering.messages;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.orders.OrderQueryHandler;
@@ -9,13 +8,17 @@ import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import java.util.List;
 import java.util.Optional;
 
 /** Answers queries about notices and messages from one committed state. */
 public record MessageQueryHandler(
-    CommittedState committed, OrderReader orders, OrderQueryHandler orderAnswers, ReviewReader reviews) {
+    CommittedState committed,
+    OrderReader orders,
+    OrderQueryHandler orderAnswers,
+    ReviewReader reviews) {
 
   public Answer answer(MessageQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MessageQuery.ListNotices list) {
@@ -23,7 +26,10 @@ public record MessageQueryHandler(
       return new MessageQuery.FoundNotices(new NoticeReader(committed).list(before, list.limit()));
     }
     if (query instanceof MessageQuery.ListOrderMessages list) {
-      return orderAnswers.part(list.orderId(), list.viewer()).filter(OrderWithRoles::hasMessages).isEmpty()
+      return orderAnswers
+              .part(list.orderId(), list.viewer())
+              .filter(OrderWithRoles::hasMessages)
+              .isEmpty()
           ? OrderQueryHandler.unknown()
           : thread(ThreadNames.ofOrder(list.orderId()), list.cursor(), list.limit());
     }
@@ -76,8 +82,6 @@ public record MessageQueryHandler(
         found.order().restaurantId(),
         found.exactStatus(),
         takesMessages ? part.get().actors() : List.of(),
-        reviews
-            .find(DerivedIds.callIdOf(get.orderId()).orElseThrow(), get.orderId())
-            .orElse(null));
+        reviews.find(DerivedIds.callIdOf(get.orderId()).orElseThrow(), get.orderId()).orElse(null));
   }
 }

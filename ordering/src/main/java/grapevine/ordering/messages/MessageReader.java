@@ -1,8 +1,8 @@
 package grapevine.ordering.messages;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
@@ -41,7 +41,10 @@ record MessageReader(CommittedState committed) {
     }
     Collections.reverse(messages);
     return new MessagePage(
-        messages, rows.size() > limit ? CursorCodec.encode(CursorCodec.Tag.THREAD, rows.get(limit - 1)) : null);
+        messages,
+        rows.size() > limit
+            ? CursorCodec.encode(CursorCodec.Tag.THREAD, rows.get(limit - 1))
+            : null);
   }
 
   static Optional<Found> read(OperationRow row) {

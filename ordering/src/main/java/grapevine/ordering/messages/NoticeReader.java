@@ -1,8 +1,8 @@
 package grapevine.ordering.messages;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
@@ -35,7 +35,10 @@ record NoticeReader(CommittedState committed) {
     }
     Collections.reverse(notices);
     return new NoticePage(
-        notices, rows.size() > limit ? CursorCodec.encode(CursorCodec.Tag.NOTICES, rows.get(limit - 1)) : null);
+        notices,
+        rows.size() > limit
+            ? CursorCodec.encode(CursorCodec.Tag.NOTICES, rows.get(limit - 1))
+            : null);
   }
 
   private static Optional<Notice> read(OperationRow row) {

@@ -1,14 +1,14 @@
 package grapevine.ordering.messages;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.IndexEntry;
-import grapevine.ordering.IndexedFields;
-import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /**

@@ -1,12 +1,12 @@
 package grapevine.ordering.messages;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.accounts.Author;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Author;
 import java.util.Optional;
 
 /** Posts a notice that everybody can read. */

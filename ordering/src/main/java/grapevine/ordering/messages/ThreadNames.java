@@ -4,7 +4,10 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.accounts.AccountFacts;
 import java.util.Optional;
 
-/** The names of the threads and inboxes under which messages are indexed. They are stored on disk, so they must never change. */
+/**
+ * The names of the threads and inboxes under which messages are indexed. They are stored on disk,
+ * so they must never change.
+ */
 public final class ThreadNames {
   /** The inbox that all couriers share. */
   public static final String TO_COURIERS = "couriers";

@@ -1,12 +1,15 @@
 package grapevine.ordering.notifications;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.state.CommittedStateSource;
 import java.util.concurrent.TimeUnit;
 
-/** Delays a notification until this member has the rows that caused it. A forced update can arrive before gossip brings those rows, and the sender would then drop the notification as outdated. */
+/**
+ * Delays a notification until this member has the rows that caused it. A forced update can arrive
+ * before gossip brings those rows, and the sender would then drop the notification as outdated.
+ */
 public record DeferringPerformer(ActionPerformer sender) implements ActionPerformer {
   private static final long PAUSE_MILLIS = 1_000;
 
@@ -19,7 +22,8 @@ public record DeferringPerformer(ActionPerformer sender) implements ActionPerfor
     boolean isWaiting =
         Notification.isIn(action.task())
             && nowMillis - action.wantedAtMillis() < WAIT_MILLIS_MAX
-            && !states.newest(state -> NotificationReader.of(state).knows(Notification.in(action.task())));
+            && !states.newest(
+                state -> NotificationReader.of(state).knows(Notification.in(action.task())));
     return isWaiting
         ? Attempt.later(nowMillis + PAUSE_MILLIS)
         : sender.perform(action, states, nowMillis);

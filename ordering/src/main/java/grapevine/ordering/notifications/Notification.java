@@ -13,7 +13,11 @@ import java.nio.charset.StandardCharsets;
  * @param atMillis when it happened, or for an order for later when it is due
  */
 public record Notification(
-    String person, String subscriptionId, String orderId, NotificationType occasion, long atMillis) {
+    String person,
+    String subscriptionId,
+    String orderId,
+    NotificationType occasion,
+    long atMillis) {
   /** Of the ids of its tasks. */
   public static final String PREFIX = "tell_";
 
@@ -43,7 +47,9 @@ public record Notification(
 
   /** A kitchen or a courier is told when there is something to do, and a customer at once. */
   long dueAtMillis(long nowMillis) {
-    return occasion == NotificationType.NEW_ORDER || occasion == NotificationType.OFFER ? atMillis : nowMillis;
+    return occasion == NotificationType.NEW_ORDER || occasion == NotificationType.OFFER
+        ? atMillis
+        : nowMillis;
   }
 
   /** The same message always has the same id, which can serve as that of an e-mail. */

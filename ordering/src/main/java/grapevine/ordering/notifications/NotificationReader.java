@@ -8,17 +8,20 @@ import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderQueryHandler;
-import grapevine.ordering.orders.OrderProgress;
-import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderPermissions;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderQueryHandler;
+import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.CommittedState;
 import java.util.Optional;
 
-/** Reads the data needed to send a notification, from one committed state. It uses the current permissions and order status, so an outdated notification is not sent. */
+/**
+ * Reads the data needed to send a notification, from one committed state. It uses the current
+ * permissions and order status, so an outdated notification is not sent.
+ */
 public record NotificationReader(ContactReader contacts) {
   public static NotificationReader of(CommittedState state) {
     return new NotificationReader(ContactReader.of(state));
@@ -49,7 +52,8 @@ public record NotificationReader(ContactReader contacts) {
         contacts.subscriptions(notification.person()).stream()
             .filter(each -> each.id().equals(notification.subscriptionId()))
             .findFirst();
-    Optional<OrderReader.Found> found = order(notification).filter(it -> isStillTrue(notification, it));
+    Optional<OrderReader.Found> found =
+        order(notification).filter(it -> isStillTrue(notification, it));
     if (to.isEmpty() || found.isEmpty()) {
       return Optional.empty();
     }
@@ -73,12 +77,15 @@ public record NotificationReader(ContactReader contacts) {
   /** Whether this state has the contact, the order, and the events that the message is about. */
   boolean knows(Notification notification) throws CommittedState.Outdated {
     Optional<OrderReader.Found> found = order(notification);
-    if (found.isEmpty() || !contacts.hasEverHad(notification.person(), notification.subscriptionId())) {
+    if (found.isEmpty()
+        || !contacts.hasEverHad(notification.person(), notification.subscriptionId())) {
       return false;
     }
-    OrderStatus told = QueueNotifications.NotifiedStatus.in(contacts.facts(), notification.orderId());
+    OrderStatus told =
+        QueueNotifications.NotifiedStatus.in(contacts.facts(), notification.orderId());
     boolean isStatus =
-        notification.occasion() != NotificationType.DELAYED && notification.occasion() != NotificationType.SHORTENED;
+        notification.occasion() != NotificationType.DELAYED
+            && notification.occasion() != NotificationType.SHORTENED;
     String at = Rfc3339.ofMillis(notification.atMillis());
     return found.get().exactStatus().compareTo(told) >= 0
         && (isStatus
@@ -91,7 +98,8 @@ public record NotificationReader(ContactReader contacts) {
         || (viewer.deliversForAll() && order.drivers() != DriverPolicy.OWN);
   }
 
-  private Optional<OrderReader.Found> order(Notification notification) throws CommittedState.Outdated {
+  private Optional<OrderReader.Found> order(Notification notification)
+      throws CommittedState.Outdated {
     return OrderQueryHandler.once(contacts.facts()).find(notification.orderId());
   }
 

@@ -1,6 +1,9 @@
 package grapevine.ordering.notifications;
 
-/** The reason for a notification about an order. Outbox tasks store the names, so they must never change. */
+/**
+ * The reason for a notification about an order. Outbox tasks store the names, so they must never
+ * change.
+ */
 public enum NotificationType {
   /** The order has reached the kitchen. An online order does that when it is paid. */
   PLACED(true),

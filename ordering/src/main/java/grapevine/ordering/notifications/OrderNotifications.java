@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Works out which notifications an order's new events require. People are notified of the resulting status and not of each event, so a command that lost to a concurrent one causes no notification.
+ * Works out which notifications an order's new events require. People are notified of the resulting
+ * status and not of each event, so a command that lost to a concurrent one causes no notification.
  *
  * @param heard the highest status that people knew of before
  */
@@ -31,8 +32,10 @@ record OrderNotifications(
     }
     step().ifPresent(at -> occasion(status).ifPresent(it -> items.add(new Item(it, at))));
     if (!status.isFinal()) {
-      sinceStart(EventType.DELAYED).ifPresent(at -> items.add(new Item(NotificationType.DELAYED, at)));
-      sinceStart(EventType.SHORTENED).ifPresent(at -> items.add(new Item(NotificationType.SHORTENED, at)));
+      sinceStart(EventType.DELAYED)
+          .ifPresent(at -> items.add(new Item(NotificationType.DELAYED, at)));
+      sinceStart(EventType.SHORTENED)
+          .ifPresent(at -> items.add(new Item(NotificationType.SHORTENED, at)));
     }
     return items;
   }

@@ -14,13 +14,18 @@ import grapevine.ordering.webhooks.WebhookFacts;
 import java.util.List;
 
 /**
- * Forced update: marks an order's events as announced, and queues the resulting notifications. It is rejected if any event was announced after its member read the order, so each notification is queued once.
+ * Forced update: marks an order's events as announced, and queues the resulting notifications. It
+ * is rejected if any event was announced after its member read the order, so each notification is
+ * queued once.
  *
  * @param announcedBefore how many events of the order were announced when it was read
  * @param status the highest that people know of, with these messages
  */
 public record QueueNotifications(
-    QueueWebhookEvents announce, int announcedBefore, OrderStatus status, List<Notification> messages)
+    QueueWebhookEvents announce,
+    int announcedBefore,
+    OrderStatus status,
+    List<Notification> messages)
     implements ForcedOperation {
 
   public QueueNotifications {
@@ -37,7 +42,10 @@ public record QueueNotifications(
 
     /** The status that the customer was last told. */
     static OrderStatus in(FactReader facts, String orderId) throws CommittedState.Outdated {
-      return facts.find(key(orderId), NotifiedStatus.class).map(NotifiedStatus::status).orElse(OrderStatus.LOWEST);
+      return facts
+          .find(key(orderId), NotifiedStatus.class)
+          .map(NotifiedStatus::status)
+          .orElse(OrderStatus.LOWEST);
     }
   }
 

@@ -2,8 +2,8 @@ package grapevine.ordering.notifications;
 
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Employee;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.PushSubscription;
@@ -39,10 +39,12 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
    *
    * @param unsaved as {@link SaveSendCursor#told}
    */
-  Optional<QueueNotifications> tell(QueueWebhookEvents announce, OrderProgress progress, OrderStatus unsaved)
+  Optional<QueueNotifications> tell(
+      QueueWebhookEvents announce, OrderProgress progress, OrderStatus unsaved)
       throws CommittedState.Outdated {
     OrderStatus heard = unsaved == null ? heard(progress) : heard(progress).join(unsaved);
-    OrderNotifications news = new OrderNotifications(progress, announce.events(), heard, announce.atMillis());
+    OrderNotifications news =
+        new OrderNotifications(progress, announce.events(), heard, announce.atMillis());
     List<String> persons = contacts.persons(order.customerId(), order.privacyOrNone().byAccount());
     Optional<SetEmail> email = contacts.emailToUse(persons);
     List<SetSubscription> devices = contacts.ofCustomer(persons);
@@ -91,7 +93,8 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
       throws CommittedState.Outdated {
     DriverPolicy drivers = order.privacyOrNone().drivers();
     List<SetSubscription> own = drivers == DriverPolicy.PUBLIC ? List.of() : ownDrivers();
-    List<Notification> messages = new ArrayList<>(pushes(own, NotificationType.OFFER, offeredAtMillis));
+    List<Notification> messages =
+        new ArrayList<>(pushes(own, NotificationType.OFFER, offeredAtMillis));
     if (drivers != DriverPolicy.OWN) {
       List<SetSubscription> near =
           new ArrayList<>(contacts.couriersNear(order.pickUp(), order.district()));
@@ -133,11 +136,13 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
     return List.copyOf(byDevice.values());
   }
 
-  private List<Notification> pushes(List<SetSubscription> devices, NotificationType notificationType, long atMillis) {
+  private List<Notification> pushes(
+      List<SetSubscription> devices, NotificationType notificationType, long atMillis) {
     return devices.stream()
         .map(
             device ->
-                new Notification(device.person(), device.id(), order.orderId(), notificationType, atMillis))
+                new Notification(
+                    device.person(), device.id(), order.orderId(), notificationType, atMillis))
         .toList();
   }
 }

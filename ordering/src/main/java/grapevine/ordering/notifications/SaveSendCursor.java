@@ -1,18 +1,18 @@
 package grapevine.ordering.notifications;
 
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Batch;
 import grapevine.ordering.outbox.SendCursor;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.CompletedDeliveries;
+import grapevine.ordering.webhooks.QueueWebhookEvents;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Forced update: saves which of an order's events a member has sent. The member first keeps this cursor in memory, and advances it while it sends. The update is rejected if any event was announced in the meantime. Events that are then still unannounced are sent again.
+ * Forced update: saves which of an order's events a member has sent. The member first keeps this
+ * cursor in memory, and advances it while it sends. The update is rejected if any event was
+ * announced in the meantime. Events that are then still unannounced are sent again.
  *
  * @param announce the events that the member has read
  * @param announcedBefore how many events of the order were announced when the member began
@@ -100,12 +102,15 @@ public record SaveSendCursor(
         WebhookFacts.announcedKey(announce.orderId()),
         new WebhookFacts.Announced(both(before, marks())));
     if (told != null) {
-      state.keep(QueueNotifications.NotifiedStatus.key(announce.orderId()), new QueueNotifications.NotifiedStatus(told));
+      state.keep(
+          QueueNotifications.NotifiedStatus.key(announce.orderId()),
+          new QueueNotifications.NotifiedStatus(told));
     }
     CompletedDeliveries.keep(actions.stream().filter(CompletedDeliveries::canHold).toList(), state);
     for (Action action : actions) {
       // The office and exports show mails that have ended. Nothing shows push messages.
-      boolean isShown = action.task().kind() != Task.Kind.PUSH && !CompletedDeliveries.canHold(action);
+      boolean isShown =
+          action.task().kind() != Task.Kind.PUSH && !CompletedDeliveries.canHold(action);
       if (action.isOpen() || isShown) {
         state.keep(Action.key(action.task().id()), action);
       }

@@ -1,11 +1,11 @@
 package grapevine.ordering.notifications;
 
-import grapevine.ordering.orders.OrderProgressReader;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.OutboxTrigger;
@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The outbox trigger for orders with events that have not yet been sent to webhooks and notification recipients. */
+/**
+ * The outbox trigger for orders with events that have not yet been sent to webhooks and
+ * notification recipients.
+ */
 public final class UnannouncedOrders implements OutboxTrigger {
   /** Of one step. The order stays on the list until all are announced. */
   private static final int EVENTS_MAX = 50;
@@ -34,7 +37,8 @@ public final class UnannouncedOrders implements OutboxTrigger {
   }
 
   @Override
-  public Optional<Step> find(WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis)
+  public Optional<Step> find(
+      WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     OrderProgress progress = new OrderProgressReader(state).find(entry.order()).orElse(null);
     if (progress == null) {
@@ -45,7 +49,8 @@ public final class UnannouncedOrders implements OutboxTrigger {
     int announced = progress.announcing().announced().marks().size();
     // A cursor that another member has overtaken can no longer be saved.
     Optional<SaveSendCursor> cursor =
-        Optional.ofNullable((SaveSendCursor) unsaved).filter(it -> it.announcedBefore() == announced);
+        Optional.ofNullable((SaveSendCursor) unsaved)
+            .filter(it -> it.announcedBefore() == announced);
     List<Long> sent = cursor.map(SaveSendCursor::marks).orElse(List.of());
     List<Webhook> webhooks = WebhookFacts.in(state).reaching(order.restaurantId());
     List<WebhookEvent> news =
@@ -56,7 +61,8 @@ public final class UnannouncedOrders implements OutboxTrigger {
     if (news.isEmpty()) {
       return Optional.empty();
     }
-    QueueWebhookEvents announce = new QueueWebhookEvents(entry.orderId(), order.restaurantId(), news, nowMillis);
+    QueueWebhookEvents announce =
+        new QueueWebhookEvents(entry.orderId(), order.restaurantId(), news, nowMillis);
     Optional<QueueNotifications> tell =
         new Recipients(ContactReader.of(state), order)
             .tell(announce, progress, cursor.map(SaveSendCursor::told).orElse(null));
@@ -73,7 +79,12 @@ public final class UnannouncedOrders implements OutboxTrigger {
     long erased = ErasureProgress.<CommittedState.Outdated>lastTurn(state::fact);
     SaveSendCursor next =
         new SaveSendCursor(
-            announce, announced, erased, tell.map(QueueNotifications::status).orElse(null), wanted, List.of());
+            announce,
+            announced,
+            erased,
+            tell.map(QueueNotifications::status).orElse(null),
+            wanted,
+            List.of());
     return Optional.of(new Step(cursor.map(it -> it.plus(next)).orElse(next), records));
   }
 

@@ -1,17 +1,17 @@
 package grapevine.ordering.office;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
@@ -28,7 +28,9 @@ record AuditLogReader(CommittedState committed, FactReader facts, RestaurantRead
     // A fact is in one index, which is that of its kind.
     List<OperationRow> rows = new ArrayList<>();
     for (AuditedAction.Kind kind :
-        list.kind() == null ? AuditedAction.Kind.values() : new AuditedAction.Kind[] {list.kind()}) {
+        list.kind() == null
+            ? AuditedAction.Kind.values()
+            : new AuditedAction.Kind[] {list.kind()}) {
       long key = IndexKeys.of(kind.audience());
       rows.addAll(
           committed.newest(RowIndex.AUDIENCE, key, OperationKind.FACT, after, list.limit() + 1));

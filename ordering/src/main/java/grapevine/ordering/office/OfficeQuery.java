@@ -8,12 +8,16 @@ import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
-import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 
-/** The queries of the operators' back office, and their answers. Front ends check the caller's permissions. A page can be empty although more pages follow. In each answer, {@code looked} is the number of items scanned, and {@code nextCursor} is null on the last page. */
+/**
+ * The queries of the operators' back office, and their answers. Front ends check the caller's
+ * permissions. A page can be empty although more pages follow. In each answer, {@code looked} is
+ * the number of items scanned, and {@code nextCursor} is null on the last page.
+ */
 public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
 
   /**
@@ -39,7 +43,8 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
       String owner) {}
 
   @JsonTypeName("sought-restaurants")
-  record RestaurantResults(List<RestaurantResult> items, String nextCursor, int looked) implements Answer {
+  record RestaurantResults(List<RestaurantResult> items, String nextCursor, int looked)
+      implements Answer {
     public RestaurantResults {
       items = List.copyOf(items);
     }
@@ -100,7 +105,8 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param restaurantId null for all
    */
   @JsonTypeName("list-cases")
-  record ListPaymentIssues(String restaurantId, String cursor) implements OfficeQuery<FoundPaymentIssues> {
+  record ListPaymentIssues(String restaurantId, String cursor)
+      implements OfficeQuery<FoundPaymentIssues> {
     public ListPaymentIssues {
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
@@ -144,10 +150,12 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param nextAtMillis null while a run is under way
    * @param failure the provider's words, if the last attempt has failed; else null
    */
-  record ReconciliationStatus(String account, Reconciliation.Report last, Long nextAtMillis, String failure) {}
+  record ReconciliationStatus(
+      String account, Reconciliation.Report last, Long nextAtMillis, String failure) {}
 
   @JsonTypeName("comparisons")
-  record FoundReconciliations(List<ReconciliationStatus> items, String nextCursor) implements Answer {
+  record FoundReconciliations(List<ReconciliationStatus> items, String nextCursor)
+      implements Answer {
     public FoundReconciliations {
       items = List.copyOf(items);
     }
@@ -159,13 +167,17 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param kind null for all
    */
   @JsonTypeName("list-record")
-  record ListAuditLog(AuditedAction.Kind kind, int limit, String cursor) implements OfficeQuery<FoundAuditLog> {
+  record ListAuditLog(AuditedAction.Kind kind, int limit, String cursor)
+      implements OfficeQuery<FoundAuditLog> {
     public ListAuditLog {
       Bounds.page(limit, cursor);
     }
   }
 
-  /** An audit entry with the current names for its ids. Names are looked up when the entry is read, so an erasure need not change any entry. A name is null if there is no id, or if it was erased. */
+  /**
+   * An audit entry with the current names for its ids. Names are looked up when the entry is read,
+   * so an erasure need not change any entry. A name is null if there is no id, or if it was erased.
+   */
   record NamedAuditEntry(
       String id, AuditEntry entry, String byName, String accountName, String restaurantName) {}
 

@@ -4,21 +4,21 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountReader;
-import grapevine.ordering.accounts.CourierApproval;
-import grapevine.ordering.accounts.StaffRole;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.AccountStatus;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.office.OfficeQuery.OrderResults;
-import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
-import grapevine.ordering.restaurants.RestaurantReader;
-import grapevine.ordering.restaurants.RestaurantsWithProfile;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.Restaurant;
-import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantSearchEntry;
+import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.text.SearchTerm;
 import java.util.ArrayList;
@@ -126,7 +126,8 @@ public record OfficeQueryHandler(
     return approval == null
         || (account.role() == Role.COURIER
             && standing.approval() == approval
-            && !(approval == CourierApproval.WAITING && standing.jobs().containsValue(StaffRole.DRIVER)));
+            && !(approval == CourierApproval.WAITING
+                && standing.jobs().containsValue(StaffRole.DRIVER)));
   }
 
   /** An order's id finds it at once, however old it is. */

@@ -3,15 +3,15 @@ package grapevine.ordering.office;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.SearchTerm;
@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds orders by number, name, street, phone or postcode. It reads an order's events only if the order matches. */
+/**
+ * Finds orders by number, name, street, phone or postcode. It reads an order's events only if the
+ * order matches.
+ */
 final class OrderMatcher extends OrderScan<OperationRow> {
   private static final int ORDERS_MAX = 1_000;
 

@@ -1,11 +1,11 @@
 package grapevine.ordering.office;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Query;
 import grapevine.ordering.office.OfficeQuery.OrderResults;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +13,15 @@ import java.util.NavigableSet;
 import java.util.Optional;
 
 /**
- * Scans orders one restaurant at a time, until the page is full or the scan limit is reached. Its cursor names a restaurant and a position in that restaurant's orders, so it is valid at every replica manager.
+ * Scans orders one restaurant at a time, until the page is full or the scan limit is reached. Its
+ * cursor names a restaurant and a position in that restaurant's orders, so it is valid at every
+ * replica manager.
  *
  * @param <T> what stands for an order in a restaurant's list
  */
 abstract class OrderScan<T> {
   static final int RESTAURANTS_MAX = 200;
+
   /** Most restaurants have few orders in question, so the batches begin small. */
   private static final int BATCH_MIN = 8;
 

@@ -1,16 +1,16 @@
 package grapevine.ordering.office;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Query;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.OrderPaymentIssues;
+import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
 import java.util.ArrayList;
@@ -53,7 +53,8 @@ record PaymentIssueReader(CommittedState committed, OrderQueryHandler orders) {
     return new OfficeQuery.FoundReconciliations(items, next(page));
   }
 
-  private OfficeQuery.OrderWithIssues troubled(OrderPaymentIssues cases) throws CommittedState.Outdated {
+  private OfficeQuery.OrderWithIssues troubled(OrderPaymentIssues cases)
+      throws CommittedState.Outdated {
     Optional<Order> order = orders.find(cases.orderId()).map(OrderReader.Found::order);
     return new OfficeQuery.OrderWithIssues(
         cases.orderId(),

@@ -7,13 +7,15 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced update: records in the audit log that an operator has exported a person's data. It changes nothing else.
+ * Forced update: records in the audit log that an operator has exported a person's data. It changes
+ * nothing else.
  *
  * @param by the account; null for the cluster's credential
  * @param accountId whose data it is; null for a guest or a caller
  * @param orderId by which the operator has named the person; else null
  */
-public record RecordDataExport(String entryId, String by, long atMillis, String accountId, String orderId)
+public record RecordDataExport(
+    String entryId, String by, long atMillis, String accountId, String orderId)
     implements ForcedOperation {
 
   public RecordDataExport {
@@ -27,7 +29,8 @@ public record RecordDataExport(String entryId, String by, long atMillis, String 
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    AuditedAction auditedAction = AuditedAction.of(AuditedAction.Kind.EXPORT, accountId, null, orderId);
+    AuditedAction auditedAction =
+        AuditedAction.of(AuditedAction.Kind.EXPORT, accountId, null, orderId);
     new AuditEntry(by, atMillis, auditedAction).keep(entryId, state);
     return ForcedResult.DONE;
   }

@@ -25,7 +25,8 @@ final class StuckOrders extends OrderScan<WorkListEntry> {
   private final StuckReason reason;
   private final long atMillis;
 
-  StuckOrders(CommittedState committed, OrderQueryHandler orders, OfficeQuery.SearchStuckOrders query) {
+  StuckOrders(
+      CommittedState committed, OrderQueryHandler orders, OfficeQuery.SearchStuckOrders query) {
     super(ORDERS_MAX);
     this.committed = committed;
     this.orders = orders;

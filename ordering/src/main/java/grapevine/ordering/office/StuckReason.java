@@ -1,7 +1,7 @@
 package grapevine.ordering.office;
 
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderReader;

@@ -1,9 +1,9 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.payments.Payment;
-import grapevine.ordering.payments.Refund;
-import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;
@@ -12,7 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Tracks which of an order's events must be sent to webhooks and notification recipients, and which have been announced. It does not depend on the order in which rows are added.
+ * Tracks which of an order's events must be sent to webhooks and notification recipients, and which
+ * have been announced. It does not depend on the order in which rows are added.
  *
  * @param history the events of the order's own rows, the oldest first; empty if nobody is told of
  *     this order
@@ -89,8 +90,10 @@ public record AnnouncementState(
     return events;
   }
 
-  private static void addMoney(Payment paymentRecord, OrderStatus status, List<WebhookEvent> events) {
-    boolean isReleased = paymentRecord.releases() || paymentRecord.stage() == ProviderStatus.Stage.RELEASED;
+  private static void addMoney(
+      Payment paymentRecord, OrderStatus status, List<WebhookEvent> events) {
+    boolean isReleased =
+        paymentRecord.releases() || paymentRecord.stage() == ProviderStatus.Stage.RELEASED;
     if (paymentRecord.heldAtMillis() != null && isReleased && !status.isLost()) {
       events.add(WebhookEvent.of(EventType.PAYMENT_RELEASED, "", 0));
     }

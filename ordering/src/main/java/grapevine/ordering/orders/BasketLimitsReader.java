@@ -1,17 +1,18 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.ordering.accounts.FactReader;
-import java.util.concurrent.TimeUnit;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
-import grapevine.ordering.vouchers.VoucherUsageLimit;
-import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.restaurants.StockFacts;
-import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import grapevine.ordering.orders.OrderFacts.QuarterLimitFact;
+import grapevine.ordering.orders.OrderFacts.QuartersFact;
+import grapevine.ordering.restaurants.StockFacts;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
+import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.vouchers.VoucherUsageLimit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
 /** Reads what can limit a basket: the stock, the uses of its voucher, and full time slots. */
 record BasketLimitsReader(FactReader facts, VoucherReader vouchers) {
   /** The longest preparation and travel time that an order can have. */
@@ -29,22 +30,29 @@ record BasketLimitsReader(FactReader facts, VoucherReader vouchers) {
     if (!isAnyDecided()) {
       return BasketLimits.NONE;
     }
-    VoucherFact issued = builtIn.isPresent() ? null : vouchers.issued(basket.voucher()).orElse(null);
+    VoucherFact issued =
+        builtIn.isPresent() ? null : vouchers.issued(basket.voucher()).orElse(null);
     VoucherUsageLimit use =
-        builtIn.orElse(issued == null ? null : new VoucherUsageLimit(issued.limit(), issued.each()));
+        builtIn.orElse(
+            issued == null ? null : new VoucherUsageLimit(issued.limit(), issued.each()));
     boolean isUsedUp = use != null && vouchers.isUsedUp(basket.voucher(), use, issued, customerId);
     // An order for now may count for a quarter of the next day.
     long from = basket.wantedAt() == null ? atMillis : basket.wantedAtMillis();
     SlotCapacity quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
     return new BasketLimits(
-        StockFacts.stockOf(basket.restaurantId(), facts), issued, isUsedUp, quarters, facts.settings().serviceFee());
+        StockFacts.stockOf(basket.restaurantId(), facts),
+        issued,
+        isUsedUp,
+        quarters,
+        facts.settings().serviceFee());
   }
 
   /** The limit of a restaurant, and the orders for all days that begin between these times. */
   SlotCapacity quarters(String restaurantId, long fromMillis, long untilMillis)
       throws CommittedState.Outdated {
     Optional<Integer> perQuarter =
-        facts.find(OrderFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
+        facts
+            .find(OrderFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
             .map(QuarterLimitFact::perQuarter);
     if (perQuarter.isEmpty()) {
       return SlotCapacity.UNLIMITED;
@@ -53,7 +61,8 @@ record BasketLimitsReader(FactReader facts, VoucherReader vouchers) {
     for (long day = QuarterHour.dayOf(fromMillis); day <= QuarterHour.dayOf(untilMillis); day++) {
       taken.put(
           day,
-          facts.find(OrderFacts.quartersKey(restaurantId, day), QuartersFact.class)
+          facts
+              .find(OrderFacts.quartersKey(restaurantId, day), QuartersFact.class)
               .orElse(QuartersFact.NONE));
     }
     return new SlotCapacity(perQuarter.get(), taken);

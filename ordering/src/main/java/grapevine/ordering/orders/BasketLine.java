@@ -7,7 +7,8 @@ import grapevine.ordering.Bounds;
 import java.util.List;
 
 /**
- * One line of a basket as the customer sends it; choices are ids. A quantity out of range is not rejected here, but reported as an issue in the quote.
+ * One line of a basket as the customer sends it; choices are ids. A quantity out of range is not
+ * rejected here, but reported as an issue in the quote.
  *
  * @param note what the kitchen should do with the dish, as in "no onions"; null, and then not
  *     written, if there is none

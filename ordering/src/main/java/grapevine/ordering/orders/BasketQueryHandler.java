@@ -4,20 +4,20 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Position;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.SubscriberCheck;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
-import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.DriverPolicy;
-import grapevine.ordering.restaurants.RestaurantReader;
-import grapevine.ordering.restaurants.RestaurantReader.ConfiguredRestaurant;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantReader.ConfiguredRestaurant;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.VoucherReader;
@@ -26,7 +26,10 @@ import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/** Answers a customer's queries before ordering: quotes, available time slots, and baskets for reordering. */
+/**
+ * Answers a customer's queries before ordering: quotes, available time slots, and baskets for
+ * reordering.
+ */
 public record BasketQueryHandler(
     CommittedState committed,
     RestaurantReader kitchens,
@@ -43,7 +46,8 @@ public record BasketQueryHandler(
       return CatalogueQueries.restaurantUnknown();
     }
     BasketLimits limits =
-        limitsReader().limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
+        limitsReader()
+            .limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
     Answer quoted =
         new OrderQuery.Quoted(
             shownQuote(restaurant.get(), request, limits, get.atMillis()),
@@ -54,7 +58,8 @@ public record BasketQueryHandler(
   Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
     QuoteRequest request = meant(prepare.request());
     Optional<VoucherUsageLimit> voucherUse = vouchers.use(request.voucher());
-    BasketLimits limits = limitsReader().limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
+    BasketLimits limits =
+        limitsReader().limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
     Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.byTelephone());
     Optional<Quote> quote =
         restaurant.isEmpty()
@@ -177,7 +182,8 @@ public record BasketQueryHandler(
    * The quote whose prices an order keeps. It has the discount even of a voucher that is used up,
    * because a use can come back before the forced sequence decides the order.
    */
-  private Quote quote(Restaurant restaurant, QuoteRequest request, BasketLimits limits, long atMillis)
+  private Quote quote(
+      Restaurant restaurant, QuoteRequest request, BasketLimits limits, long atMillis)
       throws CommittedState.Outdated {
     return limits.isVoucherUsedUp()
         ? shownQuote(restaurant, request, limits.withVoucherLeft(), atMillis)
@@ -191,13 +197,16 @@ public record BasketQueryHandler(
     Optional<Postcode> postcode = Postcode.parse(request.postcode());
     Optional<Place> place =
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
-    Quote quote = new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits, atMillis);
+    Quote quote =
+        new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits, atMillis);
     if (quote.orderable() || !limits.quarters().isLimited()) {
       return quote;
     }
     // A refusal may name another time, which can be on any day that takes orders.
-    SlotCapacity all = limitsReader().quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
-    return new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits.with(all), atMillis);
+    SlotCapacity all =
+        limitsReader().quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
+    return new Pricing(catalogue.catalogue())
+        .quote(restaurant, request, place, limits.with(all), atMillis);
   }
 
   Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {
@@ -209,7 +218,8 @@ public record BasketQueryHandler(
         list.postcode() == null
             ? Optional.empty()
             : places.find(list.postcode(), list.atMillis()).place();
-    SlotCapacity quarters = limitsReader().quarters(list.restaurantId(), list.fromMillis(), list.untilMillis());
+    SlotCapacity quarters =
+        limitsReader().quarters(list.restaurantId(), list.fromMillis(), list.untilMillis());
     return new OrderQuery.FoundSlots(
         list.restaurantId(),
         quarters.perQuarter(),

@@ -29,7 +29,9 @@ final class ChoiceCheck {
     Set<String> chosen = new TreeSet<>();
     for (int i = 0; i < choiceIds.size(); i++) {
       if (!chosen.add(choiceIds.get(i))) {
-        issues.add(new QuoteIssue(Code.CHOICE_REPEATED, pointer + "/" + i, "each choice can be selected only once"));
+        issues.add(
+            new QuoteIssue(
+                Code.CHOICE_REPEATED, pointer + "/" + i, "each choice can be selected only once"));
       }
     }
     Set<String> unmatched = new TreeSet<>(chosen);

@@ -30,7 +30,8 @@ public record CommandAuthorization(Actor by, Verdict verdict) {
       OrderStatus from, FulfilmentType service, OrderCommandKind kind, Collection<Actor> actors) {
     CommandAuthorization best = NOT_ALLOWED;
     for (Actor actor : new TreeSet<>(actors)) {
-      CommandAuthorization next = new CommandAuthorization(actor, judge(from, service, kind, actor));
+      CommandAuthorization next =
+          new CommandAuthorization(actor, judge(from, service, kind, actor));
       if (next.rank() < best.rank()) {
         best = next;
       }

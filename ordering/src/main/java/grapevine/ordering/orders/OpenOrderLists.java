@@ -1,20 +1,23 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.WorkListEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the lists of open orders that kitchens and couriers see at a given time, from one committed state. */
+/**
+ * Reads the lists of open orders that kitchens and couriers see at a given time, from one committed
+ * state.
+ */
 public record OpenOrderLists(CommittedState committed) {
   public static final long OFFERED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -71,7 +74,8 @@ public record OpenOrderLists(CommittedState committed) {
    * {@link #PASSED_MAX} are listed, and their readers leave them out. So the page is shorter, but
    * its cursor is right.
    */
-  private List<WorkListEntry> all(long list, ListCursor after, int limit) throws CommittedState.Outdated {
+  private List<WorkListEntry> all(long list, ListCursor after, int limit)
+      throws CommittedState.Outdated {
     List<WorkListEntry> listed = new ArrayList<>();
     ListCursor at = after;
     int passed = 0;
@@ -96,7 +100,8 @@ public record OpenOrderLists(CommittedState committed) {
   }
 
   /** An order for now shows even if its time is ahead, because the clocks of front ends differ. */
-  private List<WorkListEntry> due(long list, long sinceMillis, long atMillis, ListCursor after, int limit)
+  private List<WorkListEntry> due(
+      long list, long sinceMillis, long atMillis, ListCursor after, int limit)
       throws CommittedState.Outdated {
     ListRange forNow = new ListRange(list, after, sinceMillis, true);
     ListCursor due = after.atMillis() > atMillis ? ListCursor.endOf(atMillis) : after;

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ErasedValues;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
@@ -59,11 +59,13 @@ public record Order(
     List<Event> events,
     String courier,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
-    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) ArrivalEstimate arrival,
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        ArrivalEstimate arrival,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         String courierName,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote,
-    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) DriverPolicy drivers,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        DriverPolicy drivers,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean handedOver,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -106,7 +108,8 @@ public record Order(
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */
   public static Order placed(PlaceOrder facts, int durability) {
-    return of(facts, PaymentState.of(facts), facts.firstStatus(), false, durability, facts.firstEvents());
+    return of(
+        facts, PaymentState.of(facts), facts.firstStatus(), false, durability, facts.firstEvents());
   }
 
   /** Makes an order from the operation that placed it and from its events. */

@@ -8,7 +8,10 @@ import grapevine.protocol.Payload;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Caches the serialized answers to queries for single orders, because clients read the same order repeatedly. */
+/**
+ * Caches the serialized answers to queries for single orders, because clients read the same order
+ * repeatedly.
+ */
 public final class OrderAnswerCache {
   /** About 4,000 answers. */
   private static final int BYTES_MAX = 8 << 20;

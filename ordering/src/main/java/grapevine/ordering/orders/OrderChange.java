@@ -2,9 +2,9 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;

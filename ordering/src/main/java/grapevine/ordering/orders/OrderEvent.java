@@ -1,16 +1,21 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import java.util.Optional;
 
 /** An operation that becomes an event in the history of an order. */
 public sealed interface OrderEvent extends Operation
-    permits OrderCommand, RemoveOrderItems, AdjustReservation, AssignDriver, PayAtDoor, RefundOrder {
+    permits OrderCommand,
+        RemoveOrderItems,
+        AdjustReservation,
+        AssignDriver,
+        PayAtDoor,
+        RefundOrder {
   long atMillis();
 
   /** The status to join with the order's. The lowest changes nothing. */

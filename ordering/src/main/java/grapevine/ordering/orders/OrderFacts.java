@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The stored facts about what orders have reserved and who delivers them, and their keys. They are stored on disk, so they must never change. */
+/**
+ * The stored facts about what orders have reserved and who delivers them, and their keys. They are
+ * stored on disk, so they must never change.
+ */
 public final class OrderFacts {
 
   private OrderFacts() {}
@@ -17,7 +20,10 @@ public final class OrderFacts {
   /** How many orders a restaurant takes for each quarter of an hour; null for no limit. */
   public record QuarterLimitFact(Integer perQuarter) {}
 
-  /** The orders counted for each 15-minute slot of one day. They are sorted, so equal facts have equal bytes. */
+  /**
+   * The orders counted for each 15-minute slot of one day. They are sorted, so equal facts have
+   * equal bytes.
+   */
   public record QuartersFact(SortedMap<Integer, Integer> orders) {
     public static final QuartersFact NONE = new QuartersFact(new TreeMap<>());
 

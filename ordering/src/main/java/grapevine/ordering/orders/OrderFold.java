@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Applies events to an order as clients see it. A replica manager applies all of an order's events to the order as it was placed. A front end applies a command to the order that it has read, so that its response matches the next read. */
+/**
+ * Applies events to an order as clients see it. A replica manager applies all of an order's events
+ * to the order as it was placed. A front end applies a command to the order that it has read, so
+ * that its response matches the next read.
+ */
 public final class OrderFold {
   /** The events in an order's history from which its arrival is estimated. */
   private static final Set<String> MILESTONES =
@@ -29,7 +33,8 @@ public final class OrderFold {
    * @param timing null if the order has no time of arrival
    * @param events the oldest first
    */
-  static Order after(Order before, OrderStatus status, OrderTiming timing, List<OrderEvent> events) {
+  static Order after(
+      Order before, OrderStatus status, OrderTiming timing, List<OrderEvent> events) {
     Map<Integer, Integer> left = new HashMap<>();
     Map<Integer, Integer> corrected = new HashMap<>();
     List<OrderCommand> completions = new ArrayList<>();

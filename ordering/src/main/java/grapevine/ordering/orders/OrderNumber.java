@@ -8,7 +8,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An order's short number, such as KD 471, which staff can call out and write on a bag. It is derived from the order's id, so every process can compute it and nothing is stored. There are 64,000 numbers, so two of 20 open orders share one on about one evening in 300. */
+/**
+ * An order's short number, such as KD 471, which staff can call out and write on a bag. It is
+ * derived from the order's id, so every process can compute it and nothing is stored. There are
+ * 64,000 numbers, so two of 20 open orders share one on about one evening in 300.
+ */
 public final class OrderNumber {
   /**
    * No vowels, so that no number is a word. Of letters that look or sound alike, or look like a

@@ -2,8 +2,8 @@ package grapevine.ordering.orders;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.List;
 
 /** Lists the operation types of the package {@code orders}. */

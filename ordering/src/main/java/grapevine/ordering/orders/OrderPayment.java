@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
 import java.util.List;
 
 /**
@@ -76,7 +76,9 @@ public record OrderPayment(
         isWaiting && said != null ? said.url() : null,
         isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
         paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
-        paymentRecord == null ? List.of() : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
+        paymentRecord == null
+            ? List.of()
+            : paymentRecord.refunds().stream().map(OrderPayment::shown).toList(),
         said == null ? null : said.dispute(),
         null,
         null);

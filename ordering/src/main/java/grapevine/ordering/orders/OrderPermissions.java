@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.AccountPermissions;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import java.util.EnumSet;
@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides who may see an order, and in which roles a user may give commands for it. No other class decides this. All other users are told that the order does not exist.
+ * Decides who may see an order, and in which roles a user may give commands for it. No other class
+ * decides this. All other users are told that the order does not exist.
  *
  * @param owner the account that owns the restaurant, null when nobody does
  * @param byAccount as in {@link OrderPrivacy}
@@ -26,7 +27,8 @@ public record OrderPermissions(
     String courier,
     boolean inHouse,
     boolean hidden) {
-  public static OrderPermissions of(Order order, String owner, String customerId, boolean byAccount) {
+  public static OrderPermissions of(
+      Order order, String owner, String customerId, boolean byAccount) {
     return new OrderPermissions(
         order.restaurantId(),
         owner,

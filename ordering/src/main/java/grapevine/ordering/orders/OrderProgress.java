@@ -1,20 +1,20 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.state.LiveOrders;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.Position;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.OperationKind;
+import grapevine.ordering.state.LiveOrders;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -29,7 +29,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The current state of an order, computed from its rows. The result is the same in whatever order {@link #after} adds the rows. It provides the order as clients see it, and the order's entries in the work lists.
+ * The current state of an order, computed from its rows. The result is the same in whatever order
+ * {@link #after} adds the rows. It provides the order as clients see it, and the order's entries in
+ * the work lists.
  *
  * @param events the oldest first
  * @param ofEvents the status without what the payment record of money says
@@ -47,7 +49,8 @@ public record OrderProgress(
     PaymentState paying,
     AnnouncementState announcing,
     long rowsHash,
-    int bytes) implements LiveOrders.State {
+    int bytes)
+    implements LiveOrders.State {
 
   private static final long DELIVERIES = IndexKeys.ofDeliveries();
   private static final long UNANSWERED = IndexKeys.ofUnanswered();
@@ -155,8 +158,8 @@ public record OrderProgress(
   }
 
   /**
-   * With one more event, or with the newest of one of its facts. A {@link StartNotifications} needs the
-   * earlier events, so only {@link #of} takes it.
+   * With one more event, or with the newest of one of its facts. A {@link StartNotifications} needs
+   * the earlier events, so only {@link #of} takes it.
    */
   public OrderProgress after(OrderChange change) {
     OperationRow row = change.row();

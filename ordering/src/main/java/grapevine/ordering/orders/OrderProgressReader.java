@@ -1,20 +1,23 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.Hash128;
+import grapevine.ordering.DerivedIds;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.CommittedState;
-import java.util.function.Function;
-import java.util.Optional;
-import java.util.List;
-import grapevine.protocol.CallId;
 import grapevine.ordering.webhooks.WebhookFacts;
-import grapevine.ordering.payments.Payment;
-import grapevine.ordering.IndexKeys;
-import grapevine.ordering.DerivedIds;
-import grapevine.common.Hash128;
+import grapevine.protocol.CallId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
 /** Reads the current state of orders from one committed state: from memory, or else from rows. */
 public record OrderProgressReader(CommittedState committed) {
-  /** The call ids of the facts about an order: claim, reservation, payment record and announcements. */
+  /**
+   * The call ids of the facts about an order: claim, reservation, payment record and announcements.
+   */
   public static List<CallId> factsOf(CallId order) {
     String orderId = DerivedIds.orderId(Hash128.of(order));
     return List.of(

@@ -6,10 +6,10 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Position;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.payments.ProviderStatus;
-import grapevine.ordering.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.PaymentTerms;
@@ -119,7 +119,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * An order. {@code exactStatus} distinguishes the kinds of cancellation, which the public status does not.
+   * An order. {@code exactStatus} distinguishes the kinds of cancellation, which the public status
+   * does not.
    *
    * @param customerId the customer who placed the order
    * @param actors the roles in which the viewer may act on the order, sorted; empty for an operator
@@ -135,7 +136,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   /**
    * A customer's own orders, newest first.
    *
-   * @param loggedIn true to include those of {@link OrderPrivacy#byAccount}; else null, and not written
+   * @param loggedIn true to include those of {@link OrderPrivacy#byAccount}; else null, and not
+   *     written
    */
   record ListOrders(
       String customerId,
@@ -196,8 +198,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param stage OPEN if there is no payment record
-   * @param isBeingTaken whether the payment record has decided to take its hold. The outbox then asks the
-   *     provider until the hold has ended
+   * @param isBeingTaken whether the payment record has decided to take its hold. The outbox then
+   *     asks the provider until the hold has ended
    */
   record FoundPaymentStage(ProviderStatus.Stage stage, boolean isBeingTaken) implements Answer {}
 

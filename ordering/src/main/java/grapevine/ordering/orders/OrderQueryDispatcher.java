@@ -1,12 +1,12 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
-import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
 import java.util.List;
@@ -50,7 +50,9 @@ public record OrderQueryDispatcher(
           .map(
               paymentRecord ->
                   new OrderQuery.FoundPaymentStage(
-                      paymentRecord.stage(), paymentRecord.stage() == ProviderStatus.Stage.HELD && paymentRecord.takePence() > 0))
+                      paymentRecord.stage(),
+                      paymentRecord.stage() == ProviderStatus.Stage.HELD
+                          && paymentRecord.takePence() > 0))
           .orElse(new OrderQuery.FoundPaymentStage(ProviderStatus.Stage.OPEN, false));
     }
     if (query instanceof OrderQuery.ListSlots list) {

@@ -1,18 +1,18 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.WorkListEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,8 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
   }
 
   /** Empty if there is no such order, or the viewer may not see it. */
-  public Optional<OrderWithRoles> part(String orderId, Viewer viewer) throws CommittedState.Outdated {
+  public Optional<OrderWithRoles> part(String orderId, Viewer viewer)
+      throws CommittedState.Outdated {
     Optional<Found> found = findAny(orderId);
     if (found.isEmpty()) {
       return Optional.empty();
@@ -150,6 +151,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
     for (WorkListEntry entry : listed.subList(0, Math.min(limit, listed.size()))) {
       find(entry.orderId()).map(Found::order).flatMap(shown).ifPresent(page::add);
     }
-    return new OrderQuery.FoundOrders(new OrderPage(page, OpenOrderLists.nextCursor(listed, limit)));
+    return new OrderQuery.FoundOrders(
+        new OrderPage(page, OpenOrderLists.nextCursor(listed, limit)));
   }
 }

@@ -2,8 +2,8 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -15,7 +15,10 @@ import java.util.Optional;
 
 /** Reads orders from one committed state: live ones from memory, and others from their rows. */
 public record OrderReader(CommittedState committed, Durability safety) {
-  /** Says which updates have reached all replica managers, and on how many disks the returned data is stored. */
+  /**
+   * Says which updates have reached all replica managers, and on how many disks the returned data
+   * is stored.
+   */
   public record Durability(VectorTimestamp settled, int durability) {
     public boolean isSettled(Dot dot) {
       return dot.origin().equals(MemberId.FORCED)
@@ -93,7 +96,8 @@ public record OrderReader(CommittedState committed, Durability safety) {
     Optional<OrderProgress> progress = new OrderProgressReader(committed).live(id.get());
     if (progress.isEmpty()) {
       progress =
-          new OrderProgressReader(committed).fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
+          new OrderProgressReader(committed)
+              .fold(id.get(), committed.orderAndEvents(id.get()), OrderProgress::shownFacts);
     }
     return progress.flatMap(state -> found(state, Optional.empty()));
   }

@@ -7,7 +7,8 @@ import grapevine.ordering.text.AllergyWords;
 import java.util.List;
 
 /**
- * An order as the API returns it, with extra fields that a front end computes without querying the cluster.
+ * An order as the API returns it, with extra fields that a front end computes without querying the
+ * cluster.
  *
  * @param number the short number that people call out
  * @param answerBy until when the restaurant must answer; null if it has answered
@@ -59,5 +60,4 @@ public record OrderResponse(
     return new Page(
         page.items().stream().map(order -> of(order, durability)).toList(), page.nextCursor());
   }
-
 }

@@ -1,10 +1,10 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.BusinessDay;
-import grapevine.ordering.places.Place;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.places.Place;
 import grapevine.ordering.restaurants.Restaurant;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Checks whether a restaurant accepts an order for the requested time. A scheduled order is checked as if it were placed when the kitchen must start on it, so the restaurant may be closed now. */
-public record OrderTimeCheck(Restaurant restaurant, OrderTiming timing, SlotCapacity quarters, long nowMillis) {
+/**
+ * Checks whether a restaurant accepts an order for the requested time. A scheduled order is checked
+ * as if it were placed when the kitchen must start on it, so the restaurant may be closed now.
+ */
+public record OrderTimeCheck(
+    Restaurant restaurant, OrderTiming timing, SlotCapacity quarters, long nowMillis) {
   private static final String WANTED_AT = "/wantedAt";
   private static final DateTimeFormatter LONDON_TIME =
-      DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK)
-          .withZone(BusinessDay.LONDON);
+      DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK).withZone(BusinessDay.LONDON);
 
   /** Adds what is wrong with the time. Returns whether the restaurant cooks for this time. */
   boolean check(List<QuoteIssue> issues) {
@@ -105,16 +108,21 @@ public record OrderTimeCheck(Restaurant restaurant, OrderTiming timing, SlotCapa
    * OrderQuery.ListSlots}.
    */
   public static List<Slot> slots(
-      Restaurant restaurant, OrderQuery.ListSlots query, Optional<Place> place, SlotCapacity quarters) {
+      Restaurant restaurant,
+      OrderQuery.ListSlots query,
+      Optional<Place> place,
+      SlotCapacity quarters) {
     boolean isServed =
         query.postcode() == null
             ? restaurant.offers(FulfilmentType.COLLECTION)
-            : restaurant.offers(FulfilmentType.DELIVERY) && restaurant.reaches(query.postcode(), place);
+            : restaurant.offers(FulfilmentType.DELIVERY)
+                && restaurant.reaches(query.postcode(), place);
     if (!isServed) {
       return List.of();
     }
     Integer metres = query.postcode() == null ? Integer.valueOf(0) : restaurant.metresTo(place);
-    return new OrderTimeCheck(restaurant, OrderTiming.of(restaurant, metres, null), quarters, query.atMillis())
+    return new OrderTimeCheck(
+            restaurant, OrderTiming.of(restaurant, metres, null), quarters, query.atMillis())
         .free(query.fromMillis(), query.untilMillis(), query.limit());
   }
 }

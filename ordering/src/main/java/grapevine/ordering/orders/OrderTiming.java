@@ -1,12 +1,13 @@
 package grapevine.ordering.orders;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.restaurants.Restaurant;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An order's preparation and travel times, and the time that its customer asked for. The order stores them, so later changes to the restaurant do not affect it.
+ * An order's preparation and travel times, and the time that its customer asked for. The order
+ * stores them, so later changes to the restaurant do not affect it.
  *
  * @param wantedAtMillis null, and then not written, for as soon as possible
  * @param dueAtMillis when the kitchen has to see the order. Lists of orders are sorted by it. Null,
@@ -30,7 +31,8 @@ public record OrderTiming(
   private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(5);
   private static final long SPREAD_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-  public OrderTiming(int preparationMinutes, int travelMinutes, Long wantedAtMillis, Long dueAtMillis) {
+  public OrderTiming(
+      int preparationMinutes, int travelMinutes, Long wantedAtMillis, Long dueAtMillis) {
     this(preparationMinutes, travelMinutes, wantedAtMillis, dueAtMillis, null);
   }
 
@@ -49,7 +51,8 @@ public record OrderTiming(
       return null;
     }
     Long wanted = wantedAt == null ? null : Rfc3339.toMillis(wantedAt);
-    OrderTiming timing = new OrderTiming(arrival.preparationMinutes(), arrival.travelMinutes(), wanted);
+    OrderTiming timing =
+        new OrderTiming(arrival.preparationMinutes(), arrival.travelMinutes(), wanted);
     long due = timing.cookAt(placedAtMillis) - ANSWER_MILLIS_MAX;
     return new OrderTiming(
         timing.preparationMinutes,
@@ -108,12 +111,13 @@ public record OrderTiming(
   /**
    * How long an order takes.
    *
-   * @param metres the distance to the customer; 0 for an order that the customer collects; null if it is
-   *     not known
+   * @param metres the distance to the customer; 0 for an order that the customer collects; null if
+   *     it is not known
    */
   static OrderTiming of(Restaurant restaurant, Integer metres, Long wantedAtMillis) {
     return metres == null
         ? new OrderTiming(restaurant.preparationMinutes(), 0, wantedAtMillis, null, true)
-        : new OrderTiming(restaurant.preparationMinutes(), Restaurant.travelMinutes(metres), wantedAtMillis);
+        : new OrderTiming(
+            restaurant.preparationMinutes(), Restaurant.travelMinutes(metres), wantedAtMillis);
   }
 }

@@ -18,7 +18,11 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The table of allowed status transitions: which role may move an order from which status to which. The front end checks it before it creates an update. Applying an update never fails (R6b); it joins {@link #to()} into the status. */
+/**
+ * The table of allowed status transitions: which role may move an order from which status to which.
+ * The front end checks it before it creates an update. Applying an update never fails (R6b); it
+ * joins {@link #to()} into the status.
+ */
 public enum OrderTransition {
   CUSTOMER_CANCELS(
       OrderCommandKind.CANCEL,
@@ -74,7 +78,8 @@ public enum OrderTransition {
 
   private final OrderStatus to;
 
-  OrderTransition(OrderCommandKind command, Actor actor, EnumSet<OrderStatus> from, OrderStatus to) {
+  OrderTransition(
+      OrderCommandKind command, Actor actor, EnumSet<OrderStatus> from, OrderStatus to) {
     this.command = command;
     this.actor = actor;
     this.from = from;

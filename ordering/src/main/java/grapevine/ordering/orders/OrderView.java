@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Determines which of the customer's name, address, phone, notes and refunds a viewer sees. No other class decides this. */
+/**
+ * Determines which of the customer's name, address, phone, notes and refunds a viewer sees. No
+ * other class decides this.
+ */
 public enum OrderView {
   /** For the customer and for operators. */
   ALL,

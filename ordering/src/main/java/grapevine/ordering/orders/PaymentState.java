@@ -10,7 +10,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The payment status of an order, computed from its rows. It does not depend on the order in which rows are added.
+ * The payment status of an order, computed from its rows. It does not depend on the order in which
+ * rows are added.
  *
  * @param isOnline whether the order was placed to be paid online
  * @param book null before its first decision
@@ -19,12 +20,14 @@ import java.util.Optional;
  * @param price changes whenever the price does: the total as placed, plus a hash of each row that
  *     has shortened the order
  */
-public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long price) {
+public record PaymentState(
+    boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long price) {
   private static final Comparator<PayAtDoor> FIRST =
       Comparator.comparingLong(PayAtDoor::atMillis)
           .thenComparing(choice -> String.valueOf(choice.method()));
 
-  // The states of an order that its payment record has to follow. A ready order has one for each price.
+  // The states of an order that its payment record has to follow. A ready order has one for each
+  // price.
   private static final long UNDECIDED = 0;
   private static final long NOTHING_DUE = 1;
   private static final long READY = 2;
@@ -33,7 +36,9 @@ public record PaymentState(boolean isOnline, Payment book, long bookHash, PayAtD
 
   /** R10: another record of the order can replace this one, and have another total. */
   static PaymentState of(PlaceOrder placed) {
-    return placed.paysOnline() ? new PaymentState(true, null, 0, null, placed.totalPence()) : NOT_ONLINE;
+    return placed.paysOnline()
+        ? new PaymentState(true, null, 0, null, placed.totalPence())
+        : NOT_ONLINE;
   }
 
   PaymentState with(Payment newest, OperationRow row) {

@@ -4,14 +4,17 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.outbox.OutboxTrigger;
 import grapevine.ordering.outbox.SendCursor;
-import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.WorkListEntry;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The outbox trigger for online orders whose payment record must be created, or updated to match the order's status. */
+/**
+ * The outbox trigger for online orders whose payment record must be created, or updated to match
+ * the order's status.
+ */
 public final class PendingPaymentUpdates implements OutboxTrigger {
   /**
    * While a member is silent, no order settles. A customer's money does not wait longer for that.
@@ -24,7 +27,8 @@ public final class PendingPaymentUpdates implements OutboxTrigger {
   }
 
   @Override
-  public Optional<Step> find(WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis)
+  public Optional<Step> find(
+      WorkListEntry entry, SendCursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     Found found = OrderReader.once(state).find(entry.orderId()).orElse(null);
     if (found == null

@@ -8,17 +8,17 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.IndexKeys;
-import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.Position;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Position;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.protocol.CallId;
 import java.util.List;
@@ -172,7 +172,9 @@ public record PlaceOrder(
             new IndexEntry(
                 OperationKind.ORDER,
                 IndexKeys.of(fields.customerId()),
-                fields.restaurantId() == null ? null : IndexKeys.ofRestaurant(fields.restaurantId()),
+                fields.restaurantId() == null
+                    ? null
+                    : IndexKeys.ofRestaurant(fields.restaurantId()),
                 fields.dueAtMillis() == null ? fields.placedAtMillis() : fields.dueAtMillis()))
         : Optional.empty();
   }

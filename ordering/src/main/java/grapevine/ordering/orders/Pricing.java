@@ -1,12 +1,12 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Money;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.Money;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
@@ -43,7 +43,8 @@ public record Pricing(Catalogue catalogue) {
     } else if (isDelivery) {
       checkDelivery(restaurant, request, place, subtotal, metres, issues);
     }
-    boolean isCooked = new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
+    boolean isCooked =
+        new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
     long deliveryFee = isDelivery ? restaurant.terms().feeFor(subtotal, metres) : 0;
     long discount = discount(request, limits, subtotal, deliveryFee, issues);
     long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;

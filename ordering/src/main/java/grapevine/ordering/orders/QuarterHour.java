@@ -2,7 +2,10 @@ package grapevine.ordering.orders;
 
 import java.util.concurrent.TimeUnit;
 
-/** A 15-minute slot, identified by its first millisecond. Restaurants limit their orders per slot. London time differs from UTC by whole hours, so the slots are the same in both. */
+/**
+ * A 15-minute slot, identified by its first millisecond. Restaurants limit their orders per slot.
+ * London time differs from UTC by whole hours, so the slots are the same in both.
+ */
 public final class QuarterHour {
   public static final long MILLIS = TimeUnit.MINUTES.toMillis(15);
 

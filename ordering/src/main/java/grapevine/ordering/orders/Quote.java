@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The price of a basket, and every reason why it cannot be ordered. {@code orderable} is true exactly when there is no such reason.
+ * The price of a basket, and every reason why it cannot be ordered. {@code orderable} is true
+ * exactly when there is no such reason.
  *
  * @param arrival null, and then not written, while the restaurant takes no orders for that time,
  *     and at feature level 1
@@ -25,7 +26,8 @@ public record Quote(
     long totalPence,
     boolean orderable,
     List<QuoteIssue> issues,
-    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) ArrivalEstimate arrival,
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        ArrivalEstimate arrival,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<PaymentMethod> paymentMethods) {
   public Quote {
     lines = List.copyOf(lines);

@@ -9,7 +9,8 @@ import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
 
 /**
- * Forced update: an owner or an operator refunds money for an order. If enough can still be refunded, the refund becomes an event of the order.
+ * Forced update: an owner or an operator refunds money for an order. If enough can still be
+ * refunded, the refund becomes an event of the order.
  *
  * @param refundId the call id of this update
  * @param atDoorPence what the customer has paid at the door

@@ -6,7 +6,8 @@ import grapevine.ordering.Bounds;
 import java.util.List;
 
 /**
- * Removes sold-out dishes from an order. If an order has several such updates, the smallest quantity of each line wins, so their order does not matter.
+ * Removes sold-out dishes from an order. If an order has several such updates, the smallest
+ * quantity of each line wins, so their order does not matter.
  *
  * @param reason null, and then not written, if none was given
  * @param byOperator true if an operator corrects a completed order; else null, and not written
@@ -36,7 +37,8 @@ public record RemoveOrderItems(
   }
 
   /** By the kitchen. */
-  public RemoveOrderItems(String orderId, List<RemainingQuantity> lines, String reason, long atMillis) {
+  public RemoveOrderItems(
+      String orderId, List<RemainingQuantity> lines, String reason, long atMillis) {
     this(orderId, lines, reason, atMillis, null);
   }
 

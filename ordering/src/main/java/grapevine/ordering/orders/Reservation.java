@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A stored fact: the stock, voucher use and time slot that an order reserved, and which of them it still holds (invariant 31).
+ * A stored fact: the stock, voucher use and time slot that an order reserved, and which of them it
+ * still holds (invariant 31).
  *
  * @param turn how often it was adjusted
  * @param voucher null unless the order uses a voucher whose uses are counted

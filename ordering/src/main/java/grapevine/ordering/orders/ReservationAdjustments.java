@@ -1,9 +1,9 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds orders whose reservation must be released or taken again (invariant 31). Not thread-safe. */
+/**
+ * Finds orders whose reservation must be released or taken again (invariant 31). Not thread-safe.
+ */
 public final class ReservationAdjustments implements AutoCloseable {
   /** While a member is silent, the list grows, and a look at it must stay cheap. */
   private static final int ORDERS_AT_ONCE = 50;

@@ -9,7 +9,10 @@ import grapevine.ordering.vouchers.VoucherRules;
 import java.util.List;
 import java.util.Optional;
 
-/** Reserves and releases the stock, voucher use and time slot that an order needs (invariant 31). Below feature level 6 it writes only the facts that earlier releases write. */
+/**
+ * Reserves and releases the stock, voucher use and time slot that an order needs (invariant 31).
+ * Below feature level 6 it writes only the facts that earlier releases write.
+ */
 final class ReservationRules {
 
   private final ForcedState state;
@@ -79,7 +82,8 @@ final class ReservationRules {
       }
       Reservation before =
           found.orElse(
-              new Reservation(0, ReservationLevel.ALL, reserve.restaurantId(), List.of(), null, null));
+              new Reservation(
+                  0, ReservationLevel.ALL, reserve.restaurantId(), List.of(), null, null));
       if (before.quarter() == null) {
         Reservation after = before.withQuarter(place.quarter());
         quarters.take(after, share(after.reserved(), ReservationLevel.ALL));
@@ -97,7 +101,9 @@ final class ReservationRules {
   }
 
   private void change(String orderId, Reservation before, ReservationLevel to) {
-    stock.take(before, share(to, ReservationLevel.PORTIONS) - share(before.reserved(), ReservationLevel.PORTIONS));
+    stock.take(
+        before,
+        share(to, ReservationLevel.PORTIONS) - share(before.reserved(), ReservationLevel.PORTIONS));
     int times = share(to, ReservationLevel.ALL) - share(before.reserved(), ReservationLevel.ALL);
     vouchers.take(before.voucher(), times);
     quarters.take(before, times);

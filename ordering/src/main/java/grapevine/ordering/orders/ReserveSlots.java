@@ -7,7 +7,10 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
 import java.util.List;
 
-/** Forced update: counts orders against their time slots if they were placed while the restaurant had no slot limit. No order is counted twice. */
+/**
+ * Forced update: counts orders against their time slots if they were placed while the restaurant
+ * had no slot limit. No order is counted twice.
+ */
 public record ReserveSlots(String restaurantId, List<OrderSlot> places) implements ForcedOperation {
   public record OrderSlot(String orderId, long quarter) {
     public OrderSlot {

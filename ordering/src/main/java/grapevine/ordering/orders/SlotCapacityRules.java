@@ -46,6 +46,7 @@ record SlotCapacityRules(ForcedState state) {
   }
 
   private static String key(Reservation reservation) {
-    return OrderFacts.quartersKey(reservation.restaurantId(), QuarterHour.dayOf(reservation.quarter()));
+    return OrderFacts.quartersKey(
+        reservation.restaurantId(), QuarterHour.dayOf(reservation.quarter()));
   }
 }

@@ -6,11 +6,13 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 
 /**
- * Turns on notifications for an open order whose customer added a contact after placing it. It is stored with the order's events, but is not shown in the order's history.
+ * Turns on notifications for an open order whose customer added a contact after placing it. It is
+ * stored with the order's events, but is not shown in the order's history.
  *
  * @param status what the customer has seen already, and is not told
  */
-public record StartNotifications(String orderId, OrderStatus status, long atMillis) implements Operation {
+public record StartNotifications(String orderId, OrderStatus status, long atMillis)
+    implements Operation {
   public StartNotifications {
     DerivedIds.requireOrderId(orderId);
     Bounds.present("status", status);

@@ -3,12 +3,12 @@ package grapevine.ordering.orders;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.CommittedStateSource;
-import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderReader.Durability;
+import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
@@ -21,7 +21,10 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds orders that their restaurant has neither accepted nor rejected, sorted by due time. Not thread-safe. */
+/**
+ * Finds orders that their restaurant has neither accepted nor rejected, sorted by due time. Not
+ * thread-safe.
+ */
 public record UnansweredOrders(CommittedStateSource states) implements AutoCloseable {
   /** It is part of the updates, so it must be the same at every replica manager. */
   public static final long ANSWER_MILLIS_MAX = OrderTiming.ANSWER_MILLIS_MAX;

@@ -6,13 +6,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.state.WorkListFact;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListFact;
 import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
- * A stored fact: an external call that the cluster must make, such as a webhook or a payment, and its progress. It is performed at least once. A member whose lease was taken over may still be performing it, so it must be idempotent.
+ * A stored fact: an external call that the cluster must make, such as a webhook or a payment, and
+ * its progress. It is performed at least once. A member whose lease was taken over may still be
+ * performing it, so it must be idempotent.
  *
  * @param turn how often it was taken. Only the member that took it last can end it
  * @param failures how many attempts have failed in a row

@@ -2,7 +2,10 @@ package grapevine.ordering.outbox;
 
 import grapevine.ordering.state.CommittedStateSource;
 
-/** Performs the outbox actions of one kind. It may block while it waits for the receiver, and several threads call it concurrently. */
+/**
+ * Performs the outbox actions of one kind. It may block while it waits for the receiver, and
+ * several threads call it concurrently.
+ */
 public interface ActionPerformer {
   /**
    * @param states any thread may use them; they show at least the state in which the action was

@@ -6,7 +6,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes each outbox action to the performer for its kind. Any error in a performer counts as a failed attempt. */
+/**
+ * Passes each outbox action to the performer for its kind. Any error in a performer counts as a
+ * failed attempt.
+ */
 public record ActionPerformers(Map<Task.Kind, ActionPerformer> byKind) implements ActionPerformer {
   private static final long PAUSE_MILLIS_FIRST = 1_000;
   private static final int DOUBLINGS_MAX = 10;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  *
  * @param againAtMillis when the next attempt is due; 0 if there is none
  * @param note as in {@link Action}
- * @param findings what the attempt has learned, as operations without rows. They are decided with its
- *     end
+ * @param findings what the attempt has learned, as operations without rows. They are decided with
+ *     its end
  */
 public record Attempt(Outcome ending, long againAtMillis, String note, List<Operation> findings) {
   public enum Outcome {

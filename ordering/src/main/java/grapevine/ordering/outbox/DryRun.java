@@ -10,7 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs outbox steps against this member's state without committing them, to predict which actions they will queue. The same batch can then lease those actions, which saves a round trip and a write. If the real result differs, the lease is rejected, or the action is found later in its work list. */
+/**
+ * Runs outbox steps against this member's state without committing them, to predict which actions
+ * they will queue. The same batch can then lease those actions, which saves a round trip and a
+ * write. If the real result differs, the lease is rejected, or the action is found later in its
+ * work list.
+ */
 final class DryRun implements ForcedState {
   private final CommittedState state;
   private final Map<String, byte[]> written = new HashMap<>();

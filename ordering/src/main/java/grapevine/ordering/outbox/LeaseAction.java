@@ -6,7 +6,8 @@ import grapevine.ordering.ForcedState;
 import java.util.Optional;
 
 /**
- * Forced update: gives a member the lease on an outbox action, either for the first time or as a takeover.
+ * Forced update: gives a member the lease on an outbox action, either for the first time or as a
+ * takeover.
  *
  * @param turn the action's turn as the member saw it, so of two members one loses
  * @param untilMillis when another member may take it over

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads a work list at a bounded cost, however long the list is. Each poll reads the newest entries, so a backlog does not hide new work. If there are more entries, it also reads the next page of a rolling scan through the whole list. */
+/**
+ * Reads a work list at a bounded cost, however long the list is. Each poll reads the newest
+ * entries, so a backlog does not hide new work. If there are more entries, it also reads the next
+ * page of a rolling scan through the whole list.
+ */
 final class ListScan {
   static final int PAGE = 500;
   private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
@@ -37,7 +41,8 @@ final class ListScan {
         .toList();
   }
 
-  Optional<WorkListEntry> oldest(CommittedState state, long untilMillis) throws CommittedState.Outdated {
+  Optional<WorkListEntry> oldest(CommittedState state, long untilMillis)
+      throws CommittedState.Outdated {
     return state.listed(new ListRange(list, BEGINNING, untilMillis, false), 1).stream().findFirst();
   }
 }

@@ -22,9 +22,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Schedules one member's share of the cluster's external calls: payments, webhooks, e-mail and push messages. It is a state machine without I/O, so the simulator runs it too. One thread owns it.
+ * Schedules one member's share of the cluster's external calls: payments, webhooks, e-mail and push
+ * messages. It is a state machine without I/O, so the simulator runs it too. One thread owns it.
  *
- * <p>On each poll it picks the work that is due for this member, and proposes at most one {@link Batch} with the results of its attempts, the steps of triggers, its {@link SendCursors} and its lease requests. It performs a stored action only after it has won the lease. Webhooks and notifications may be sent first and recorded later. It keeps no state across a restart, because the stored facts record the pending work.
+ * <p>On each poll it picks the work that is due for this member, and proposes at most one {@link
+ * Batch} with the results of its attempts, the steps of triggers, its {@link SendCursors} and its
+ * lease requests. It performs a stored action only after it has won the lease. Webhooks and
+ * notifications may be sent first and recorded later. It keeps no state across a restart, because
+ * the stored facts record the pending work.
  */
 public final class Outbox {
   private final MemberId me;
@@ -112,7 +117,8 @@ public final class Outbox {
     }
     List<WorkListEntry> causes = selection.causes(listed, cursors::mayRead);
     List<ActionEntry> actions =
-        selection.actions(listed, this::mayTake, new ActionConcurrencyLimit(settings, running.values()));
+        selection.actions(
+            listed, this::mayTake, new ActionConcurrencyLimit(settings, running.values()));
     return causes.isEmpty() && actions.isEmpty()
         ? work(new OutboxInput.Found(Map.of(), List.of()))
         : List.of(new OutboxEffect.Read(causes, actions));

@@ -11,7 +11,8 @@ import java.util.OptionalLong;
 /** An event that the host passes to an {@link Outbox}. Times come from the member's clock. */
 public sealed interface OutboxInput {
   /**
-   * Starts a poll with the entries of the work lists. The lists may be incomplete, and the oldest entries come first.
+   * Starts a poll with the entries of the work lists. The lists may be incomplete, and the oldest
+   * entries come first.
    *
    * @param there the active members that were heard recently, including this one
    * @param isOnTwoDisks whether that holds for every record that this member has executed
@@ -34,7 +35,8 @@ public sealed interface OutboxInput {
    * @param steps by the entries that have caused them
    * @param actions those that were asked for, and then those that the steps are going to want
    */
-  record Found(Map<WorkListEntry, OutboxTrigger.Step> steps, List<Action> actions) implements OutboxInput {}
+  record Found(Map<WorkListEntry, OutboxTrigger.Step> steps, List<Action> actions)
+      implements OutboxInput {}
 
   /** A batch was decided, and the member's committed state shows that. */
   record Decided(long nowMillis, CallId batch, ForcedResult result) implements OutboxInput {}

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Feeds an {@link Outbox} with work from committed states. Used by the thread that owns the outbox. */
+/**
+ * Feeds an {@link Outbox} with work from committed states. Used by the thread that owns the outbox.
+ */
 public final class OutboxReader {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxReader.class);
 

@@ -6,7 +6,9 @@ import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
 
-/** A work list that the outbox polls. Each entry leads to a forced update, which may queue actions. */
+/**
+ * A work list that the outbox polls. Each entry leads to a forced update, which may queue actions.
+ */
 public interface OutboxTrigger {
   /** One of {@link grapevine.ordering.IndexKeys}. The decision takes the entry off it. */
   long list();

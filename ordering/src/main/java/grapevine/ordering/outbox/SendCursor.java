@@ -4,7 +4,11 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.Operation;
 import java.util.List;
 
-/** A step of an {@link OutboxTrigger} whose actions may be performed before the step is decided. It records which events of one order a member has sent; that order is the subject of all its tasks. The member keeps it in memory, and proposes it later with the results. */
+/**
+ * A step of an {@link OutboxTrigger} whose actions may be performed before the step is decided. It
+ * records which events of one order a member has sent; that order is the subject of all its tasks.
+ * The member keeps it in memory, and proposes it later with the results.
+ */
 public interface SendCursor extends ForcedOperation {
   @Override
   String orderId();

@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The part of an {@link Outbox} that remembers which order events this member has sent, until that is saved. If this memory is lost, the orders are still in their work list, and their events are sent again. */
+/**
+ * The part of an {@link Outbox} that remembers which order events this member has sent, until that
+ * is saved. If this memory is lost, the orders are still in their work list, and their events are
+ * sent again.
+ */
 final class SendCursors {
   private static final int ORDERS_MAX = 4_096;
 
@@ -61,7 +65,8 @@ final class SendCursors {
   }
 
   void advance(WorkListEntry entry, SendCursor save, VectorTimestamp after, long nowMillis) {
-    UnsavedCursor cursor = cursors.computeIfAbsent(entry.orderId(), any -> new UnsavedCursor(nowMillis));
+    UnsavedCursor cursor =
+        cursors.computeIfAbsent(entry.orderId(), any -> new UnsavedCursor(nowMillis));
     cursor.readAt = entry;
     cursor.save = save;
     cursor.after = after;

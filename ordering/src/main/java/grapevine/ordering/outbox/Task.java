@@ -1,7 +1,8 @@
 package grapevine.ordering.outbox;
 
 /**
- * Describes the external call that an {@link Action} makes. It contains no personal data: the performer reads what it needs.
+ * Describes the external call that an {@link Action} makes. It contains no personal data: the
+ * performer reads what it needs.
  *
  * @param id comes from the call id of its cause, so the same cause gives the same action
  * @param receiver who is called. The actions of one receiver do not hold up those of another
@@ -9,7 +10,10 @@ package grapevine.ordering.outbox;
  * @param detail anything else that its performer needs; null if there is nothing
  */
 public record Task(String id, Kind kind, String receiver, String subject, String detail) {
-  /** The kinds of outbox tasks, each with one {@link ActionPerformer}. Their ordinals are stored on disk, so add new kinds at the end. */
+  /**
+   * The kinds of outbox tasks, each with one {@link ActionPerformer}. Their ordinals are stored on
+   * disk, so add new kinds at the end.
+   */
   public enum Kind {
     PAYMENT,
     RECONCILIATION,

@@ -12,7 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The part of an {@link Outbox} that picks the work list entries that this member should handle. The first member in name order takes all work, and the others take over entries that have waited too long. Sharing the work would split each large batch into three small ones, and every process would have to load and compile the code of all performers. */
+/**
+ * The part of an {@link Outbox} that picks the work list entries that this member should handle.
+ * The first member in name order takes all work, and the others take over entries that have waited
+ * too long. Sharing the work would split each large batch into three small ones, and every process
+ * would have to load and compile the code of all performers.
+ */
 final class WorkSelector {
   /** So many entries of each cause are read in one look. */
   static final int OF_CAUSE_MAX = 128;
@@ -76,7 +81,8 @@ final class WorkSelector {
    * @param mayTake false for kinds without a performer, and for actions that this member is at
    * @param room gets the picked ones
    */
-  List<ActionEntry> actions(OutboxInput.Listed listed, Predicate<ActionEntry> mayTake, ActionConcurrencyLimit room) {
+  List<ActionEntry> actions(
+      OutboxInput.Listed listed, Predicate<ActionEntry> mayTake, ActionConcurrencyLimit room) {
     List<ActionEntry> mine = new ArrayList<>();
     for (ActionEntry entry : listed.taken()) {
       if (mayTake.test(entry) && isToBeTakenOver(entry, listed) && room.isFreeFor(entry)) {

@@ -3,7 +3,10 @@ package grapevine.ordering.payments;
 import grapevine.ordering.payments.PaymentIssue.Kind;
 import java.util.Optional;
 
-/** Compares one entry in the payment provider's lists with our payment record. The record is read after the list, so an entry that is merely older than the record is not a discrepancy. */
+/**
+ * Compares one entry in the payment provider's lists with our payment record. The record is read
+ * after the list, so an entry that is merely older than the record is not a discrepancy.
+ */
 final class Discrepancies {
   private Discrepancies() {}
 
@@ -20,11 +23,13 @@ final class Discrepancies {
     if (line.dispute() != null) {
       return line.dispute().equals(paymentRecord.statement().dispute())
           ? Optional.empty()
-          : Optional.of(new PaymentIssue(Kind.DISPUTE_DIFFERED, line.dispute(), line.pence(), null));
+          : Optional.of(
+              new PaymentIssue(Kind.DISPUTE_DIFFERED, line.dispute(), line.pence(), null));
     }
     boolean differs =
         line.stage() == paymentRecord.stage()
-            ? line.stage() == ProviderStatus.Stage.TAKEN && line.pence() != paymentRecord.takePence()
+            ? line.stage() == ProviderStatus.Stage.TAKEN
+                && line.pence() != paymentRecord.takePence()
             : progress(line.stage()) >= progress(paymentRecord.stage());
     return differs ? Optional.of(of(Kind.PAYMENT_DIFFERED, line)) : Optional.empty();
   }
@@ -36,8 +41,10 @@ final class Discrepancies {
         && line.paymentId().equals(paymentRecord.statement().paymentId());
   }
 
-  private static Optional<PaymentIssue> ofOtherPayment(ProviderListPage.Line line, ProviderStatus known) {
-    if (line.stage() == ProviderStatus.Stage.OPEN || line.stage() == ProviderStatus.Stage.RELEASED) {
+  private static Optional<PaymentIssue> ofOtherPayment(
+      ProviderListPage.Line line, ProviderStatus known) {
+    if (line.stage() == ProviderStatus.Stage.OPEN
+        || line.stage() == ProviderStatus.Stage.RELEASED) {
       return Optional.empty();
     }
     if (known != null && known.stage() == ProviderStatus.Stage.OPEN) {

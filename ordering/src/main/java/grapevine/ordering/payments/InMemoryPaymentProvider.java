@@ -11,7 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** A strict fake payment provider for the simulator and for tests. It follows Stripe's rules for authorizations, refunds and idempotency keys. It does not hide the caller's mistakes: with a new key, it opens a second checkout page or makes a second refund. Thread-safe. */
+/**
+ * A strict fake payment provider for the simulator and for tests. It follows Stripe's rules for
+ * authorizations, refunds and idempotency keys. It does not hide the caller's mistakes: with a new
+ * key, it opens a second checkout page or makes a second refund. Thread-safe.
+ */
 public final class InMemoryPaymentProvider implements PaymentProvider {
 
   private final LongSupplier nowMillis;
@@ -81,8 +85,8 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   }
 
   @Override
-  public synchronized ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key)
-      throws Failure {
+  public synchronized ProviderStatus release(
+      Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure {
     return once(
         key,
         List.of("release", openOrHeld.checkoutId(), openOrHeld.stage()),
@@ -95,8 +99,8 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   }
 
   @Override
-  public synchronized ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key)
-      throws Failure {
+  public synchronized ProviderStatus take(
+      Checkout checkout, ProviderStatus held, long pence, String key) throws Failure {
     return once(
         key,
         List.of("take", held.checkoutId(), pence),

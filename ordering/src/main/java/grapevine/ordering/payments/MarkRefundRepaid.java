@@ -6,7 +6,9 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced update: records that the restaurant has paid the customer directly after a refund failed. */
+/**
+ * Forced update: records that the restaurant has paid the customer directly after a refund failed.
+ */
 public record MarkRefundRepaid(String orderId, String refundId) implements ForcedOperation {
   public MarkRefundRepaid {
     DerivedIds.requireOrderId(orderId);

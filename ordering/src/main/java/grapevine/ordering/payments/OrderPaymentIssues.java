@@ -3,15 +3,16 @@ package grapevine.ordering.payments;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.WorkListFact;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListFact;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A stored fact: the {@link PaymentIssue}s of one order. It stays in a work list while any of them needs manual attention.
+ * A stored fact: the {@link PaymentIssue}s of one order. It stays in a work list while any of them
+ * needs manual attention.
  *
  * @param restaurantId null if the payment record does not know the order
  * @param sinceMillis since when it has been listed
@@ -53,7 +54,8 @@ public record OrderPaymentIssues(
   }
 
   /** A case that has gone loses its tick, so it needs a person again if it comes back. */
-  OrderPaymentIssues replacing(Predicate<PaymentIssue> old, List<PaymentIssue> found, long atMillis) {
+  OrderPaymentIssues replacing(
+      Predicate<PaymentIssue> old, List<PaymentIssue> found, long atMillis) {
     List<PaymentIssue> next =
         Stream.concat(found.stream(), cases.stream().filter(old.negate()))
             .limit(CASES_MAX)

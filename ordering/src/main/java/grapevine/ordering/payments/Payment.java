@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A stored fact: the payment record of one order. An order that is paid at the door has one only after a refund.
+ * A stored fact: the payment record of one order. An order that is paid at the door has one only
+ * after a refund.
  *
  * @param checkout null if the order was never to be paid online
  * @param statement the provider's last word; null before its first
@@ -63,7 +64,9 @@ public record Payment(
         "pay-" + orderId, Task.Kind.PAYMENT, "payments/" + checkout.account(), orderId, null);
   }
 
-  /** The row is indexed under its account, so that the comparison can go through the payment record. */
+  /**
+   * The row is indexed under its account, so that the comparison can go through the payment record.
+   */
   @JsonProperty
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public String audience() {

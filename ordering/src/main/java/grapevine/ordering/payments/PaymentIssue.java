@@ -40,7 +40,9 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     DISPUTE(Source.BOOK),
     /** The calls for this order keep failing. */
     FAILING(Source.PERFORMER),
-    /** The provider holds or has taken money, and the payment record has no payment for that order. */
+    /**
+     * The provider holds or has taken money, and the payment record has no payment for that order.
+     */
     PAYMENT_UNKNOWN(Source.COMPARISON),
     /** The same, but the payment record has another one. */
     SECOND_PAYMENT(Source.COMPARISON),
@@ -99,7 +101,8 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     }
     if (paymentRecord.decidedFor() == Payment.AT_DOOR && paymentRecord.heldAtMillis() != null) {
       // The kitchen may have seen the hold before it heard of the customer's choice.
-      return Optional.of(new PaymentIssue(Kind.NOT_PAID, null, paymentRecord.checkout().pence(), null));
+      return Optional.of(
+          new PaymentIssue(Kind.NOT_PAID, null, paymentRecord.checkout().pence(), null));
     }
     return surplus < 0
         ? Optional.of(new PaymentIssue(Kind.NOT_PAID, null, -surplus, null))

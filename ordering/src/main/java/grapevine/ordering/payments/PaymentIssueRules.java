@@ -20,7 +20,8 @@ record PaymentIssueRules(ForcedState state) {
 
   ForcedResult note(RecordPaymentIssue note) {
     Optional<Payment> paymentRecord = state.find(Payment.key(note.orderId()), Payment.class);
-    OrderPaymentIssues known = find(note.orderId(), paymentRecord.map(Payment::restaurantId).orElse(null));
+    OrderPaymentIssues known =
+        find(note.orderId(), paymentRecord.map(Payment::restaurantId).orElse(null));
     PaymentIssue noted = note.noted();
     Predicate<PaymentIssue> isSame = each -> each.id().equals(noted.id());
     boolean isKnown = known.cases().stream().anyMatch(isSame);
@@ -31,8 +32,10 @@ record PaymentIssueRules(ForcedState state) {
     if (!isKnown && noted.kind() == PaymentIssue.Kind.FAILING) {
       // An unpaid order soon ends, and its case with it. The comparison goes on showing a wrong
       // key.
-      paymentRecord.map(Payment::checkout)
-          .ifPresent(paid -> new StartReconciliation(paid.account(), note.atMillis()).decide(state));
+      paymentRecord
+          .map(Payment::checkout)
+          .ifPresent(
+              paid -> new StartReconciliation(paid.account(), note.atMillis()).decide(state));
     }
     return ForcedResult.DONE;
   }

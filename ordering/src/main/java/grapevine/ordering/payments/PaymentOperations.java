@@ -14,7 +14,8 @@ public final class PaymentOperations {
           new OperationType("mark-repaid", MarkRefundRepaid.class).since(FeatureLevel.SIXTH),
           new OperationType("note-case", RecordPaymentIssue.class).since(FeatureLevel.SIXTH),
           new OperationType("tick-off", ResolvePaymentIssue.class).since(FeatureLevel.SIXTH),
-          new OperationType("note-comparison", RecordReconciliation.class).since(FeatureLevel.SIXTH),
+          new OperationType("note-comparison", RecordReconciliation.class)
+              .since(FeatureLevel.SIXTH),
           new OperationType("compare-now", StartReconciliation.class).since(FeatureLevel.SIXTH));
 
   private PaymentOperations() {}

@@ -1,13 +1,17 @@
 package grapevine.ordering.payments;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.state.CommittedStateSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Calls the payment provider to carry out what an order's payment record requires, and reports the provider's status. It always reads before it writes, because the provider forgets idempotency keys after a day, and a record restored from a backup may lack earlier calls. */
+/**
+ * Calls the payment provider to carry out what an order's payment record requires, and reports the
+ * provider's status. It always reads before it writes, because the provider forgets idempotency
+ * keys after a day, and a record restored from a backup may lack earlier calls.
+ */
 public record PaymentPerformer(PaymentProvider provider) implements ActionPerformer {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
@@ -34,7 +38,10 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     return new PaymentAttempt(provider, book, action, nowMillis).make();
   }
 
-  /** One attempt to update a payment. It keeps the provider's latest status, so a failure halfway loses nothing. */
+  /**
+   * One attempt to update a payment. It keeps the provider's latest status, so a failure halfway
+   * loses nothing.
+   */
   private static final class PaymentAttempt {
     private final PaymentProvider provider;
     private final Payment book;
@@ -93,12 +100,13 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     private Attempt recovered(Attempt attempt) {
       return action.note() == null
           ? attempt
-          : attempt.finding(new RecordPaymentIssue(book.orderId(), PaymentIssue.failing(null), true, nowMillis));
+          : attempt.finding(
+              new RecordPaymentIssue(book.orderId(), PaymentIssue.failing(null), true, nowMillis));
     }
 
     /**
-     * The provider can end a hold only once. So each attempt has a key of its own, and an error that
-     * the provider has stored under an earlier key does not block it for a day.
+     * The provider can end a hold only once. So each attempt has a key of its own, and an error
+     * that the provider has stored under an earlier key does not block it for a day.
      */
     private void settle(boolean isLate) throws PaymentProvider.Failure {
       boolean isOpen = said.stage() == ProviderStatus.Stage.OPEN;

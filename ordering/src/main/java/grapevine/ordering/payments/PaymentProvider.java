@@ -1,8 +1,14 @@
 package grapevine.ordering.payments;
 
-/** The service that processes payments: Stripe, or the simulator's fake. Thread-safe. Each write call takes an idempotency key, and returns the payment's status after the write. */
+/**
+ * The service that processes payments: Stripe, or the simulator's fake. Thread-safe. Each write
+ * call takes an idempotency key, and returns the payment's status after the write.
+ */
 public interface PaymentProvider {
-  /** A call to the payment provider has failed. The message may be shown to users, and contains no secret. */
+  /**
+   * A call to the payment provider has failed. The message may be shown to users, and contains no
+   * secret.
+   */
   final class Failure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -31,9 +37,11 @@ public interface PaymentProvider {
   ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure;
 
   /** Takes so much of a hold, and releases the rest. */
-  ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key) throws Failure;
+  ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key)
+      throws Failure;
 
-  ProviderStatus refund(Checkout checkout, ProviderStatus taken, Refund refund, String key) throws Failure;
+  ProviderStatus refund(Checkout checkout, ProviderStatus taken, Refund refund, String key)
+      throws Failure;
 
   /**
    * Lists the payments, refunds or disputes that were made at this time or later, the newest first.
@@ -41,5 +49,6 @@ public interface PaymentProvider {
    * @param account as in {@link Checkout}
    * @param after {@link ProviderListPage#next} of the page before; null for the first page
    */
-  ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after) throws Failure;
+  ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after)
+      throws Failure;
 }

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides the forced updates about payments. Each update that requires a call to the payment provider also queues an outbox action for it. */
+/**
+ * Decides the forced updates about payments. Each update that requires a call to the payment
+ * provider also queues an outbox action for it.
+ */
 public record PaymentRules(ForcedState state) {
   /** Of one payment. It bounds what people ask for; automatic refunds are always made. */
   public static final int REFUNDS_MAX = 20;
@@ -25,7 +28,8 @@ public record PaymentRules(ForcedState state) {
     }
     Payment payment = known.filter(found -> found.checkout() != null).orElse(null);
     if (payment == null) {
-      // A refund by hand can come first, if the order was paid at the door while no payment record could
+      // A refund by hand can come first, if the order was paid at the door while no payment record
+      // could
       // open.
       payment =
           Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout())
@@ -100,7 +104,8 @@ public record PaymentRules(ForcedState state) {
     }
     Payment told = told(before, note);
     Payment after = refundingSurplus(told, note.atMillis());
-    // An attempt makes no refund while the payment record lacks one, so what still is wanted needs another try.
+    // An attempt makes no refund while the payment record lacks one, so what still is wanted needs
+    // another try.
     boolean hasWaited =
         note.statement() != null
             && before.lacksRefundOf(note.statement())
@@ -130,7 +135,10 @@ public record PaymentRules(ForcedState state) {
     return note.statement() == null ? told : told.with(refunds(payment, said, note.refused()));
   }
 
-  /** The payment record's refunds as the provider has them, and then those that only the provider has. */
+  /**
+   * The payment record's refunds as the provider has them, and then those that only the provider
+   * has.
+   */
   private static List<Refund> refunds(Payment payment, ProviderStatus said, List<String> refused) {
     Map<String, Refund> all = new LinkedHashMap<>();
     Set<String> stopped = stopped(payment, said);
@@ -155,8 +163,8 @@ public record PaymentRules(ForcedState state) {
 
   /**
    * The wanted refunds that are not to be made. Whoever asked for one did not know of those that
-   * the payment record lacks, and may have meant one of them. An automatic one goes on while it fits: its
-   * call may be under way, and another in its place would double it.
+   * the payment record lacks, and may have meant one of them. An automatic one goes on while it
+   * fits: its call may be under way, and another in its place would double it.
    */
   private static Set<String> stopped(Payment payment, ProviderStatus said) {
     List<ProviderStatus.Refunded> lacking =

@@ -3,7 +3,8 @@ package grapevine.ordering.payments;
 import java.util.List;
 
 /**
- * One page of the payment provider's list for an account. It leaves out entries of other clusters, so it can be empty although more pages follow.
+ * One page of the payment provider's list for an account. It leaves out entries of other clusters,
+ * so it can be empty although more pages follow.
  *
  * @param next what to ask for the next page with; null on the last
  */
@@ -18,7 +19,8 @@ public record ProviderListPage(List<Line> lines, String next) {
   }
 
   /**
-   * The current state of a payment. For a refund or a dispute, this is the payment that it belongs to.
+   * The current state of a payment. For a refund or a dispute, this is the payment that it belongs
+   * to.
    *
    * @param pence what is held or taken, whatever was refunded since; 0 in the other stages
    * @param refund null except in the list of refunds

@@ -1,19 +1,19 @@
 package grapevine.ordering.payments;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.payments.Reconciliation.Part;
 import grapevine.ordering.payments.Reconciliation.Report;
 import grapevine.ordering.payments.Reconciliation.Run;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Reconciles the payment ledger with an account at the payment provider, in both directions, one page per attempt. It moves no money. If refreshing a payment can fix a discrepancy, it leaves that to the payment's own action. Other discrepancies become {@link PaymentIssue}s. */
+/**
+ * Reconciles the payment ledger with an account at the payment provider, in both directions, one
+ * page per attempt. It moves no money. If refreshing a payment can fix a discrepancy, it leaves
+ * that to the payment's own action. Other discrepancies become {@link PaymentIssue}s.
+ */
 public record Reconciler(PaymentProvider provider) implements ActionPerformer {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
@@ -62,7 +66,8 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
       Attempt failed = Attempt.failed(failure.getMessage(), nowMillis + pause);
       // The provider may have refused the cursor, so the run begins again.
       return failure.isRefusal() && known.running() != null
-          ? failed.finding(new RecordReconciliation(new Reconciliation(account, known.last(), null)))
+          ? failed.finding(
+              new RecordReconciliation(new Reconciliation(account, known.last(), null)))
           : failed;
     }
   }
@@ -79,7 +84,11 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
     private final List<ForcedOperation> findings = new ArrayList<>();
     private Report report;
 
-    PageAttempt(PaymentProvider provider, CommittedStateSource states, Reconciliation known, long nowMillis) {
+    PageAttempt(
+        PaymentProvider provider,
+        CommittedStateSource states,
+        Reconciliation known,
+        long nowMillis) {
       this.provider = provider;
       this.states = states;
       this.known = known;
@@ -104,7 +113,8 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
           switch (run.part()) {
             case PAYMENTS -> compare(ProviderListPage.Kind.PAYMENTS, report.sinceMillis());
             case REFUNDS -> compare(ProviderListPage.Kind.REFUNDS, lastRunMillis - REFUND_MILLIS);
-            case DISPUTES -> compare(ProviderListPage.Kind.DISPUTES, lastRunMillis - DISPUTE_MILLIS);
+            case DISPUTES ->
+                compare(ProviderListPage.Kind.DISPUTES, lastRunMillis - DISPUTE_MILLIS);
             case COUNT -> count();
             case CHECK -> check();
           };
@@ -113,10 +123,12 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
       Reconciliation after;
       if (next == null) {
         after = new Reconciliation(known.account(), report, null);
-        againAtMillis = Math.max(againAtMillis, report.startedAtMillis() + Reconciliation.EVERY_MILLIS);
+        againAtMillis =
+            Math.max(againAtMillis, report.startedAtMillis() + Reconciliation.EVERY_MILLIS);
       } else {
         after =
-            new Reconciliation(known.account(), known.last(), new Run(report, next, cursor, unlisted));
+            new Reconciliation(
+                known.account(), known.last(), new Run(report, next, cursor, unlisted));
       }
       Attempt attempt = Attempt.later(againAtMillis).finding(new RecordReconciliation(after));
       for (ForcedOperation finding : findings) {
@@ -137,14 +149,18 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
     }
 
     /** Like the other parts, this returns the cursor of its next page, or null. */
-    private String compare(ProviderListPage.Kind what, long sinceMillis) throws PaymentProvider.Failure {
-      ProviderListPage page = provider.list(known.account(), what, Math.max(0, sinceMillis), run.cursor());
+    private String compare(ProviderListPage.Kind what, long sinceMillis)
+        throws PaymentProvider.Failure {
+      ProviderListPage page =
+          provider.list(known.account(), what, Math.max(0, sinceMillis), run.cursor());
       report = report.counting(what, page.lines().size());
       for (ProviderListPage.Line line : page.lines()) {
         // People can change the order's id in the provider's dashboard.
         if (DerivedIds.parseOrderId(line.orderId()).isPresent()) {
           Payment book = fact(Payment.key(line.orderId()), Payment.class).orElse(null);
-          if (what == ProviderListPage.Kind.PAYMENTS && Discrepancies.isOf(line, book) && isCounted(book)) {
+          if (what == ProviderListPage.Kind.PAYMENTS
+              && Discrepancies.isOf(line, book)
+              && isCounted(book)) {
             add(book, -1);
           }
           Discrepancies.between(line, book).ifPresent(found -> note(line.orderId(), book, found));
@@ -187,7 +203,8 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
         note(
             book.orderId(),
             book,
-            new PaymentIssue(PaymentIssue.Kind.PAYMENT_MISSING, paymentId, pence, failure.getMessage()));
+            new PaymentIssue(
+                PaymentIssue.Kind.PAYMENT_MISSING, paymentId, pence, failure.getMessage()));
       }
     }
 

@@ -6,15 +6,16 @@ import grapevine.ordering.IndexKeys;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.WorkListFact;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListFact;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A stored fact: the progress and result of comparing the payment ledger with one account at the payment provider.
+ * A stored fact: the progress and result of comparing the payment ledger with one account at the
+ * payment provider.
  *
  * @param account as in {@link Checkout}
  * @param last the last run that has ended; null before the first
@@ -85,8 +86,8 @@ public record Reconciliation(String account, Report last, Run running) implement
 
   /**
    * @param cursor where the part goes on; null at its beginning
-   * @param unlisted by bucket of order ids: the payment record's payments, less those that the provider has
-   *     listed. So a run finds what the list lacks without remembering the list
+   * @param unlisted by bucket of order ids: the payment record's payments, less those that the
+   *     provider has listed. So a run finds what the list lacks without remembering the list
    */
   public record Run(Report report, Part part, String cursor, List<Integer> unlisted) {
     public Run {
@@ -103,7 +104,10 @@ public record Reconciliation(String account, Report last, Run running) implement
     return new Task("compare-" + account, Task.Kind.RECONCILIATION, "comparison", account, null);
   }
 
-  /** Part of the decision that opens a payment record. From then on, the account is compared every day. */
+  /**
+   * Part of the decision that opens a payment record. From then on, the account is compared every
+   * day.
+   */
   static void begin(String account, long atMillis, ForcedState state) {
     if (state.get(Action.key(task(account).id())).isEmpty()) {
       state.keep(key(account), new Reconciliation(account, null, null));

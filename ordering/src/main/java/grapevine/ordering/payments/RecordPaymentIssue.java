@@ -6,7 +6,10 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced update: records that an attempt has found a payment issue that the payment record does not show, or that the issue is over. */
+/**
+ * Forced update: records that an attempt has found a payment issue that the payment record does not
+ * show, or that the issue is over.
+ */
 public record RecordPaymentIssue(String orderId, PaymentIssue noted, boolean isOver, long atMillis)
     implements ForcedOperation {
   public RecordPaymentIssue {

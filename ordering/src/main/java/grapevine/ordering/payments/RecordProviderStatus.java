@@ -14,7 +14,11 @@ import java.util.List;
  * @param isOverdue whether an unpaid order ends without the word of the provider
  */
 public record RecordProviderStatus(
-    String orderId, ProviderStatus statement, List<String> refused, boolean isOverdue, long atMillis)
+    String orderId,
+    ProviderStatus statement,
+    List<String> refused,
+    boolean isOverdue,
+    long atMillis)
     implements ForcedOperation {
   public RecordProviderStatus {
     DerivedIds.requireOrderId(orderId);

@@ -15,7 +15,10 @@ public record Refund(String id, long pence, State state, String reason, long atM
   public enum State {
     /** It is decided, and the provider does not have it yet. */
     WANTED,
-    /** It is not made: nothing was taken, or the provider had a refund that the payment record lacked. */
+    /**
+     * It is not made: nothing was taken, or the provider had a refund that the payment record
+     * lacked.
+     */
     STOPPED,
     PENDING,
     DONE,

@@ -7,7 +7,8 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
 
 /**
- * Forced update: an operator starts the reconciliation of a payment provider account. A reconciliation that is already running continues.
+ * Forced update: an operator starts the reconciliation of a payment provider account. A
+ * reconciliation that is already running continues.
  *
  * @param account as in {@link Checkout}. One that no order has used is refused, because it would be
  *     compared every day. The cluster's own is not: a restored book may lack all its orders

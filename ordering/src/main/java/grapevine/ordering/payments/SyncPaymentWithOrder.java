@@ -7,10 +7,11 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
 /**
- * Forced update: creates the payment record of an online order, or updates it to match the order's status.
+ * Forced update: creates the payment record of an online order, or updates it to match the order's
+ * status.
  *
- * @param before what the payment record had followed when this was made; null if there was no payment record. So a
- *     member that lags behind changes nothing
+ * @param before what the payment record had followed when this was made; null if there was no
+ *     payment record. So a member that lags behind changes nothing
  * @param orderState as {@link Payment#decidedFor}
  * @param duePence what the order is worth online; null while it is neither ready nor lost
  */

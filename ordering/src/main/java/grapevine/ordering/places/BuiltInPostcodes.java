@@ -1,8 +1,9 @@
 package grapevine.ordering.places;
 
 import grapevine.ordering.Position;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+
 /** The postcodes that ship with Grapevine. Their positions are known without any provider. */
 public interface BuiltInPostcodes {
   /** How answers name the source of built-in data. */

@@ -1,9 +1,12 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.Position;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Position;
 
-/** A part of the map, about 11 by 13 km in Britain. Offers are listed by the cell in which they are picked up. The keys are stored on disk, so the cells must never change. */
+/**
+ * A part of the map, about 11 by 13 km in Britain. Offers are listed by the cell in which they are
+ * picked up. The keys are stored on disk, so the cells must never change.
+ */
 public record OfferCell(int north, int east) {
 
   /** For orders that do not say where they are picked up. Every area has to look at them. */

@@ -1,15 +1,19 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The index keys of requests to open data providers and of their answers (see {@link IndexEntry}). An answer's subject key identifies its last-write-wins register. All requests share one audience key, and are sorted by time. The keys are stored on disk, so they must never change. */
+/**
+ * The index keys of requests to open data providers and of their answers (see {@link IndexEntry}).
+ * An answer's subject key identifies its last-write-wins register. All requests share one audience
+ * key, and are sorted by time. The keys are stored on disk, so they must never change.
+ */
 public final class OpenDataKeys {
   public static final long WANTS = IndexKeys.of("provider-wants");
 

@@ -1,7 +1,7 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.List;
 
 /** Lists the operation types of the package {@code places}. */

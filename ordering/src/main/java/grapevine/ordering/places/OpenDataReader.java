@@ -1,15 +1,15 @@
 package grapevine.ordering.places;
 
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
 import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;

@@ -1,26 +1,29 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
 import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the requests to providers, and the answers that the cluster has already. Each call reads the newest committed state. Not thread-safe. */
+/**
+ * Reads the requests to providers, and the answers that the cluster has already. Each call reads
+ * the newest committed state. Not thread-safe.
+ */
 public record OpenDataRequests(CommittedStateSource states) implements AutoCloseable {
   /** The most requests of each kind that are read at the start. */
   private static final int LOOKED_AT = 500;

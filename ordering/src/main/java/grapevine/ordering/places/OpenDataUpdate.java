@@ -5,17 +5,21 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** A request to providers of open data, or an answer from them. Both are replicated like other updates. So the cluster asks only once, and all replica managers show the same. If there are several answers about the same place, the newest by (Lamport timestamp, call id) wins. */
+/**
+ * A request to providers of open data, or an answer from them. Both are replicated like other
+ * updates. So the cluster asks only once, and all replica managers show the same. If there are
+ * several answers about the same place, the newest by (Lamport timestamp, call id) wins.
+ */
 public sealed interface OpenDataUpdate extends Operation {
   /** Derived from the content. So if several processes make the same fact, it is one update. */
   default Hash128 callId() {
@@ -97,7 +101,8 @@ public sealed interface OpenDataUpdate extends Operation {
   record PostcodeRequested(Postcode postcode, long atMillis) implements DataRequest {
     public static final OperationKind KIND = new OperationKind(31, "postcode_wanted");
     static final OperationType TYPE =
-        OpenDataKeys.wanted("postcode-wanted", PostcodeRequested.class, KIND, IndexedFields::postcode);
+        OpenDataKeys.wanted(
+            "postcode-wanted", PostcodeRequested.class, KIND, IndexedFields::postcode);
 
     public PostcodeRequested {
       Bounds.present("postcode", postcode);
@@ -176,7 +181,10 @@ public sealed interface OpenDataUpdate extends Operation {
     }
   }
 
-  /** Records that the Food Standards Agency was asked about a map tile. The ratings are stored with the restaurants. */
+  /**
+   * Records that the Food Standards Agency was asked about a map tile. The ratings are stored with
+   * the restaurants.
+   */
   record RatingsLoaded(Tile tile, long fetchedAtMillis) implements OpenDataUpdate {
     public static final OperationKind KIND = new OperationKind(37, "ratings_loaded");
     static final OperationType TYPE =
@@ -281,7 +289,9 @@ public sealed interface OpenDataUpdate extends Operation {
     }
   }
 
-  /** An open data provider has rate-limited the cluster. No member calls it again before this time. */
+  /**
+   * An open data provider has rate-limited the cluster. No member calls it again before this time.
+   */
   record ProviderRateLimited(String provider, long untilMillis) implements OpenDataUpdate {
     public static final OperationKind KIND = new OperationKind(35, "provider_silenced");
     static final OperationType TYPE =

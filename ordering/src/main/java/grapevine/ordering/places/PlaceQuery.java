@@ -35,7 +35,8 @@ public sealed interface PlaceQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * Wraps an answer that was computed from the data known so far, and lists the requests to open data providers that could improve it.
+   * Wraps an answer that was computed from the data known so far, and lists the requests to open
+   * data providers that could improve it.
    *
    * @param answer any other answer
    * @param wants the requests to providers, which the front end sends as updates

@@ -1,14 +1,14 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.text.PostcodeParser;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.text.PostcodeParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,10 @@ public record PlaceReader(FactReader facts, BuiltInPostcodes catalogue, OpenData
    * @param isDenied whether the provider says that there is no such postcode
    */
   public record Found(
-      Postcode postcode, Optional<Place> place, boolean isDenied, List<OpenDataUpdate.DataRequest> wants) {
+      Postcode postcode,
+      Optional<Place> place,
+      boolean isDenied,
+      List<OpenDataUpdate.DataRequest> wants) {
     public boolean isExact() {
       return place.filter(Place::isExact).isPresent();
     }
@@ -93,7 +96,9 @@ public record PlaceReader(FactReader facts, BuiltInPostcodes catalogue, OpenData
     Tile tile = place.tile();
     Optional<AreaLoaded> loaded = provided().area(tile);
     boolean isFresh =
-        loaded.filter(area -> CacheLifetime.AREA.isFresh(area.fetchedAtMillis(), atMillis)).isPresent();
+        loaded
+            .filter(area -> CacheLifetime.AREA.isFresh(area.fetchedAtMillis(), atMillis))
+            .isPresent();
     // If only the position of the outcode is known, the tile is not known.
     if (providers.asks() && !isFresh && place.isExact()) {
       return new Area(usable(loaded, atMillis), true, List.of(AreaRequested.now(tile, atMillis)));
@@ -134,9 +139,7 @@ public record PlaceReader(FactReader facts, BuiltInPostcodes catalogue, OpenData
     Place place = where.place().get();
     List<String> told = resolved(get.postcode()).map(PostcodeResolved::addresses).orElse(List.of());
     List<String> addresses =
-        told.isEmpty() && providers.showsBuiltIn()
-            ? catalogue.addresses(get.postcode())
-            : told;
+        told.isEmpty() && providers.showsBuiltIn() ? catalogue.addresses(get.postcode()) : told;
     List<String> sources =
         told.isEmpty()
             ? List.of(place.source())

@@ -1,7 +1,7 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.Position;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Position;
 import java.util.List;
 
 /**

@@ -1,13 +1,14 @@
 package grapevine.ordering.registry;
 
+import grapevine.ordering.notifications.UnannouncedOrders;
 import grapevine.ordering.orders.PendingPaymentUpdates;
 import grapevine.ordering.outbox.OutboxTrigger;
-import grapevine.ordering.notifications.UnannouncedOrders;
 import java.util.List;
 
 /** Lists the outbox triggers of all features. Each member's outbox polls them for work. */
 public final class OutboxTriggers {
-  public static final List<OutboxTrigger> ALL = List.of(new PendingPaymentUpdates(), new UnannouncedOrders());
+  public static final List<OutboxTrigger> ALL =
+      List.of(new PendingPaymentUpdates(), new UnannouncedOrders());
 
   private OutboxTriggers() {}
 }

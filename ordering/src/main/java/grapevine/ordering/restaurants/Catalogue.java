@@ -1,17 +1,17 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.vouchers.BuiltInVouchers;
-import grapevine.ordering.places.BuiltInPostcodes;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.places.DemoTown;
-import grapevine.ordering.places.Place;
 import grapevine.ordering.Position;
+import grapevine.ordering.places.BuiltInPostcodes;
+import grapevine.ordering.places.DemoTown;
+import grapevine.ordering.places.OpenDataKeys;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodesFile;
-import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataKeys;
 import grapevine.ordering.text.SearchWords;
+import grapevine.ordering.vouchers.BuiltInVouchers;
 import grapevine.ordering.vouchers.Voucher;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import java.io.IOException;
@@ -26,7 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** All built-in postcodes, and the demo's restaurants and vouchers. The catalogue is computed from two files in the jar, so it is the same at every replica manager and is not replicated. It does not include owners' edits. Immutable and thread-safe. */
+/**
+ * All built-in postcodes, and the demo's restaurants and vouchers. The catalogue is computed from
+ * two files in the jar, so it is the same at every replica manager and is not replicated. It does
+ * not include owners' edits. Immutable and thread-safe.
+ */
 public final class Catalogue implements BuiltInPostcodes, BuiltInVouchers {
   private final Map<Postcode, Position> postcodes = new TreeMap<>();
   private final Map<Postcode, String> addresses = new TreeMap<>();
@@ -190,7 +194,6 @@ public final class Catalogue implements BuiltInPostcodes, BuiltInVouchers {
     return Optional.ofNullable(postcodes.get(postcode));
   }
 
-  
   @Override
   public Optional<Position> middle(String outcode) {
     return Optional.ofNullable(middles.get(outcode));
@@ -202,7 +205,6 @@ public final class Catalogue implements BuiltInPostcodes, BuiltInVouchers {
         .or(() -> towns.values().stream().findFirst());
   }
 
-  
   @Override
   public List<String> addresses(Postcode postcode) {
     return Optional.ofNullable(addresses.get(postcode)).stream().toList();
@@ -255,7 +257,8 @@ public final class Catalogue implements BuiltInPostcodes, BuiltInVouchers {
   }
 
   private static <T> T resource(String name, Class<T> type) {
-    try (InputStream stream = Catalogue.class.getResourceAsStream("/grapevine/ordering/catalogue/" + name)) {
+    try (InputStream stream =
+        Catalogue.class.getResourceAsStream("/grapevine/ordering/catalogue/" + name)) {
       if (stream == null) {
         throw new IllegalStateException(name + " is missing from the jar; build it again");
       }

@@ -7,7 +7,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers restaurant searches from the catalogue. Results depend only on the catalogue and the arguments: the time and the owners' edits are passed in. Thread-safe. */
+/**
+ * Answers restaurant searches from the catalogue. Results depend only on the catalogue and the
+ * arguments: the time and the owners' edits are passed in. Thread-safe.
+ */
 public record CatalogueQueries(Catalogue catalogue) {
   private static final class BuiltIn {
     private static final CatalogueQueries CATALOGUE = new CatalogueQueries(Catalogue.load());

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A restaurant's minimum order, delivery radius, and delivery fee by basket value and distance. Bands are sorted by amount and zones by distance, lowest first. An unknown distance is null and falls in no zone, so customers never pay a surcharge for a distance that was not measured.
+ * A restaurant's minimum order, delivery radius, and delivery fee by basket value and distance.
+ * Bands are sorted by amount and zones by distance, lowest first. An unknown distance is null and
+ * falls in no zone, so customers never pay a surcharge for a distance that was not measured.
  *
  * @param zones empty, and not written, if the distance does not matter
  */

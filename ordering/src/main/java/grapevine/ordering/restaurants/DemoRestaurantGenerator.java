@@ -3,9 +3,9 @@ package grapevine.ordering.restaurants;
 import grapevine.common.Hash128;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Position;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodesFile;
-import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates the demo restaurants: one of each cuisine for each known postcode. Their positions, delivery terms and preparation times look random, but come from a hash of the restaurant's id. So they are the same at every replica manager, and never change. */
+/**
+ * Generates the demo restaurants: one of each cuisine for each known postcode. Their positions,
+ * delivery terms and preparation times look random, but come from a hash of the restaurant's id. So
+ * they are the same at every replica manager, and never change.
+ */
 final class DemoRestaurantGenerator {
   /**
    * The cuisine whose restaurants never close and deliver far, so that a demo also works at night.

@@ -3,7 +3,12 @@ package grapevine.ordering.restaurants;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The diets and allergens of a dish combined with its choices. A claim is made only if it was stated for every part: extra cheese on a vegan pizza adds milk, so the pizza is no longer vegan. If a topping has no dietary information, the combination has none. A plain size is not a separate part: a large vegan pizza is vegan. */
+/**
+ * The diets and allergens of a dish combined with its choices. A claim is made only if it was
+ * stated for every part: extra cheese on a vegan pizza adds milk, so the pizza is no longer vegan.
+ * If a topping has no dietary information, the combination has none. A plain size is not a separate
+ * part: a large vegan pizza is vegan.
+ */
 public final class DietaryInfo {
   private static final String VEGETARIAN = "vegetarian";
   private static final String VEGAN = "vegan";

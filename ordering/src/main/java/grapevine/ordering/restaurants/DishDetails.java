@@ -6,9 +6,11 @@ import grapevine.ordering.Bounds;
 import java.util.List;
 
 /**
- * The details of a dish that are always edited together, so its name and price never come from two different edits. Availability is a separate update.
+ * The details of a dish that are always edited together, so its name and price never come from two
+ * different edits. Availability is a separate update.
  *
- * <p>The last three fields are null, and omitted from JSON, in data that the first release can read.
+ * <p>The last three fields are null, and omitted from JSON, in data that the first release can
+ * read.
  *
  * @param description null if there is none
  * @param allergensStated true if somebody has stated that the dish has no allergens. Allergens in

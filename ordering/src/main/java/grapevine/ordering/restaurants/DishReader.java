@@ -1,19 +1,19 @@
 package grapevine.ordering.restaurants;
 
-import java.util.HashMap;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.state.LastWriteRegisters;
-import grapevine.ordering.state.LastWriteRegisters.ValueWithRow;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.state.LastWriteRegisters.ValueWithRow;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
-/** Reads the dishes of one restaurant from one committed state. A menu that was saved as a whole replaces the built-in one, and individually added dishes follow it. For each dish, the newest edit wins, whether it saved the dish or the whole menu. */
+/**
+ * Reads the dishes of one restaurant from one committed state. A menu that was saved as a whole
+ * replaces the built-in one, and individually added dishes follow it. For each dish, the newest
+ * edit wins, whether it saved the dish or the whole menu.
+ */
 record DishReader(CommittedState committed, LastWriteRegisters registers, String restaurantId) {
   private static final int ALL_ROWS = 1_000;
 
@@ -49,7 +53,8 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
     int inMenu = dishes.size();
     dishes.addAll(addedBeside(dishes));
     Edits<RestaurantEdit.EditDish> edits =
-        new Edits<>(RestaurantEdit.EditDish.class, RestaurantEdit.EditDish::itemId, RestaurantKeys::dish);
+        new Edits<>(
+            RestaurantEdit.EditDish.class, RestaurantEdit.EditDish::itemId, RestaurantKeys::dish);
     Edits<RestaurantEdit.SetDishAvailability> switches =
         new Edits<>(
             RestaurantEdit.SetDishAvailability.class,
@@ -69,7 +74,8 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
   }
 
   /** An import keeps the built-in dishes that its file does not name. */
-  private static boolean isAnyClaimInvented(List<ConfiguredDish> dishes, List<ConfiguredDish> builtIn) {
+  private static boolean isAnyClaimInvented(
+      List<ConfiguredDish> dishes, List<ConfiguredDish> builtIn) {
     Set<DishDetails> invented = new HashSet<>();
     builtIn.stream()
         .filter(dish -> Boolean.TRUE.equals(dish.allergensStated()))
@@ -82,7 +88,8 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
    * The dishes that the owner has added, the oldest first. Concurrent updates can exceed the limit.
    * Then only the newest dishes are kept.
    */
-  private List<ConfiguredDish> addedBeside(List<ConfiguredDish> menu) throws CommittedState.Outdated {
+  private List<ConfiguredDish> addedBeside(List<ConfiguredDish> menu)
+      throws CommittedState.Outdated {
     Set<String> known = new HashSet<>();
     menu.forEach(dish -> known.add(dish.id()));
     List<ConfiguredDish> added = new ArrayList<>();
@@ -114,7 +121,10 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
     return isNewest ? dish.editedTo(edit.get().value().dish()) : dish;
   }
 
-  /** The edits of one kind for all dishes. They are read in one query, because a menu can have a thousand dishes. */
+  /**
+   * The edits of one kind for all dishes. They are read in one query, because a menu can have a
+   * thousand dishes.
+   */
   private final class Edits<T extends RestaurantEdit> {
     private final Class<T> type;
     private final OperationKind kind;
@@ -143,7 +153,8 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
     }
   }
 
-  private static ConfiguredDish switched(ConfiguredDish dish, RestaurantEdit.SetDishAvailability turned) {
+  private static ConfiguredDish switched(
+      ConfiguredDish dish, RestaurantEdit.SetDishAvailability turned) {
     Long until = turned.untilMillis();
     return dish.switchedTo(turned.inStock(), until == null ? null : Rfc3339.ofMillis(until));
   }
@@ -153,7 +164,11 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
    * are more than {@link #ALL_ROWS} rows. Then the registers have to be read one by one.
    */
   private static <T extends RestaurantEdit> Optional<Map<String, ValueWithRow<T>>> allOf(
-      CommittedState committed, Class<T> type, String restaurantId, OperationKind kind, Function<T, String> dish)
+      CommittedState committed,
+      Class<T> type,
+      String restaurantId,
+      OperationKind kind,
+      Function<T, String> dish)
       throws CommittedState.Outdated {
     List<OperationRow> rows =
         committed.newest(
@@ -169,7 +184,8 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
     for (OperationRow row : rows) {
       row.as(type)
           .filter(value -> value.restaurantId().equals(restaurantId))
-          .ifPresent(value -> newest.putIfAbsent(dish.apply(value), new ValueWithRow<>(value, row)));
+          .ifPresent(
+              value -> newest.putIfAbsent(dish.apply(value), new ValueWithRow<>(value, row)));
     }
     return Optional.of(newest);
   }

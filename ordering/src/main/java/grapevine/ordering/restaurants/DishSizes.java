@@ -6,7 +6,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Distinguishes sizes from a dish's other choices. A size is more or less of the same food, so a dish's dietary information applies to each of its sizes. Sizes are recognized only by name; a doubtful choice is not treated as a size. */
+/**
+ * Distinguishes sizes from a dish's other choices. A size is more or less of the same food, so a
+ * dish's dietary information applies to each of its sizes. Sizes are recognized only by name; a
+ * doubtful choice is not treated as a size.
+ */
 public final class DishSizes {
   private static final Pattern AMOUNT =
       Pattern.compile(

@@ -1,11 +1,14 @@
 package grapevine.ordering.restaurants;
 
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
 import java.util.concurrent.TimeUnit;
 
-/** Determines which couriers are offered a restaurant's deliveries. The restaurant's own drivers always are. */
+/**
+ * Determines which couriers are offered a restaurant's deliveries. The restaurant's own drivers
+ * always are.
+ */
 public enum DriverPolicy {
   /** All approved couriers, at once. */
   PUBLIC,
@@ -30,7 +33,8 @@ public enum DriverPolicy {
   }
 
   /** The choice of a restaurant. */
-  public static DriverPolicy of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
+  public static DriverPolicy of(String restaurantId, FactReader facts)
+      throws CommittedState.Outdated {
     return LastWriteRegisters.remembered(
             RestaurantEdit.SetDrivers.class,
             RestaurantEdit.SetDrivers.KIND,

@@ -96,7 +96,10 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     }
   }
 
-  /** A group of choices for a dish. The customer must pick from {@code min} to {@code max} different choices. */
+  /**
+   * A group of choices for a dish. The customer must pick from {@code min} to {@code max} different
+   * choices.
+   */
   public record Option(String id, String name, int min, int max, List<Choice> choices) {
     public Option {
       Bounds.required("id", id, Bounds.ID_CHARS);
@@ -112,7 +115,8 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
   }
 
   /**
-   * One choice within an option. Its id is unique within the dish, so a basket can name choices without their options. Its price is added to the dish's price.
+   * One choice within an option. Its id is unique within the dish, so a basket can name choices
+   * without their options. Its price is added to the dish's price.
    *
    * @param diet the diets that the choice suits; null if not stated
    * @param allergens what the choice adds to the dish's allergens; null if not stated

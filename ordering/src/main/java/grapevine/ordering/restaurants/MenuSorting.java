@@ -61,7 +61,8 @@ public final class MenuSorting {
    *
    * @param edited the same dishes as {@code saved}, in the same order
    */
-  public static List<ConfiguredDish> afterEdits(List<ConfiguredDish> saved, List<ConfiguredDish> edited) {
+  public static List<ConfiguredDish> afterEdits(
+      List<ConfiguredDish> saved, List<ConfiguredDish> edited) {
     Map<String, Set<String>> movedTo = new LinkedHashMap<>();
     List<ConfiguredDish> stayed = new ArrayList<>();
     List<ConfiguredDish> moved = new ArrayList<>();

@@ -1,12 +1,12 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.places.Place;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Position;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.FoldedText;
 import java.util.ArrayList;
 import java.util.List;

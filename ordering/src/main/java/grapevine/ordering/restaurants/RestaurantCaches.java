@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Caches restaurants for all readers of a replica manager. A search shows up to a hundred of thousands of restaurants, so every restaurant has a small search entry here. Only the most requested ones keep their whole menu. Thread-safe.
+ * Caches restaurants for all readers of a replica manager. A search shows up to a hundred of
+ * thousands of restaurants, so every restaurant has a small search entry here. Only the most
+ * requested ones keep their whole menu. Thread-safe.
  */
 public final class RestaurantCaches {
   private static final int MENU_BYTES_MAX = 100 << 20;
@@ -33,7 +35,6 @@ public final class RestaurantCaches {
   private final ReadCache<String, Optional<RestaurantSearchEntry>> searchEntries =
       ReadCache.ofAll(Optional::isPresent, unread::add);
 
-  
   private final ReadCache<Neighbourhood, List<String>> nearby =
       ReadCache.of(NEARBY_BYTES_MAX, ids -> Integer.BYTES * ids.size());
   private Lexicon lexicon = new Lexicon();
@@ -61,7 +62,9 @@ public final class RestaurantCaches {
 
   /** A restaurant with its menu. */
   public Optional<ConfiguredRestaurant> run(
-      String restaurantId, CommittedState committed, Reading<Optional<ConfiguredRestaurant>> reading)
+      String restaurantId,
+      CommittedState committed,
+      Reading<Optional<ConfiguredRestaurant>> reading)
       throws CommittedState.Outdated {
     return runs.get(restaurantId, committed, reading);
   }
@@ -75,7 +78,10 @@ public final class RestaurantCaches {
     return searchEntries.get(
         restaurantId,
         committed,
-        () -> reading.read().map(run -> RestaurantSearchEntry.of(run.restaurant(), catalogue, lexicon())));
+        () ->
+            reading
+                .read()
+                .map(run -> RestaurantSearchEntry.of(run.restaurant(), catalogue, lexicon())));
   }
 
   /** The restaurants that have a profile, or will have one in a newer state. */

@@ -55,7 +55,8 @@ public record RestaurantConfiguration(
    */
   public List<Menu.Category> categories() {
     List<Menu.Category> categories = new ArrayList<>();
-    for (List<ConfiguredDish> all : MenuSorting.byHeading(dishes, ConfiguredDish::category).values()) {
+    for (List<ConfiguredDish> all :
+        MenuSorting.byHeading(dishes, ConfiguredDish::category).values()) {
       List<ConfiguredDish> shown = all.stream().filter(ConfiguredDish::onMenu).toList();
       if (!shown.isEmpty()) {
         categories.add(

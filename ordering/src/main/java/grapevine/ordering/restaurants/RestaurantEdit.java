@@ -5,22 +5,30 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.Optional;
 
-/** An edit of a restaurant's menu, hours or terms. Each kind of edit writes its own last-write-wins register, for one dish or for the whole restaurant: the newest edit by (Lamport timestamp, call id) wins. So concurrent edits of different registers all take effect. An edit of a dish that does not exist has no effect. */
+/**
+ * An edit of a restaurant's menu, hours or terms. Each kind of edit writes its own last-write-wins
+ * register, for one dish or for the whole restaurant: the newest edit by (Lamport timestamp, call
+ * id) wins. So concurrent edits of different registers all take effect. An edit of a dish that does
+ * not exist has no effect.
+ */
 public sealed interface RestaurantEdit extends Operation {
 
   String restaurantId();
 
-  /** Creates a restaurant, or changes its profile. A restaurant with an id from {@link DerivedIds#restaurantId} exists once it has a profile. */
+  /**
+   * Creates a restaurant, or changes its profile. A restaurant with an id from {@link
+   * DerivedIds#restaurantId} exists once it has a profile.
+   */
   record SetProfile(String restaurantId, RestaurantProfile profile, long atMillis)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(27, "profile");
@@ -40,7 +48,10 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** Hides a restaurant from search results, or shows it again. A hidden restaurant accepts no orders. */
+  /**
+   * Hides a restaurant from search results, or shows it again. A hidden restaurant accepts no
+   * orders.
+   */
   record SetListed(String restaurantId, boolean listed, long atMillis) implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(28, "listed");
     static final OperationType TYPE =
@@ -52,8 +63,13 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** Replaces the whole menu, in the given order. It contains all existing dishes, including hidden ones. A newer {@link EditDish} still applies to its dish, and a dish that was added concurrently is kept. */
-  record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis) implements RestaurantEdit {
+  /**
+   * Replaces the whole menu, in the given order. It contains all existing dishes, including hidden
+   * ones. A newer {@link EditDish} still applies to its dish, and a dish that was added
+   * concurrently is kept.
+   */
+  record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis)
+      implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(29, "menu");
     static final OperationType TYPE =
         RestaurantKeys.ofRestaurant("set-menu", SetMenu.class, KIND)
@@ -73,7 +89,10 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** Adds a dish to the menu. The dish's id is derived from the call id, so a retry adds the same dish. */
+  /**
+   * Adds a dish to the menu. The dish's id is derived from the call id, so a retry adds the same
+   * dish.
+   */
   record AddDish(String restaurantId, String itemId, DishDetails dish, long atMillis)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(20, "dish_added");
@@ -142,7 +161,8 @@ public sealed interface RestaurantEdit extends Operation {
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(22, "dish_switched");
     static final OperationType TYPE =
-        RestaurantKeys.ofDish("switch-dish", SetDishAvailability.class, KIND, RestaurantKeys::dishSwitch);
+        RestaurantKeys.ofDish(
+            "switch-dish", SetDishAvailability.class, KIND, RestaurantKeys::dishSwitch);
 
     public SetDishAvailability {
       requireDish(restaurantId, itemId);
@@ -154,7 +174,8 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  record SetHours(String restaurantId, OpeningHours hours, long atMillis) implements RestaurantEdit {
+  record SetHours(String restaurantId, OpeningHours hours, long atMillis)
+      implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(23, "hours");
     static final OperationType TYPE =
         RestaurantKeys.ofRestaurant("set-hours", SetHours.class, KIND);
@@ -227,7 +248,8 @@ public sealed interface RestaurantEdit extends Operation {
   }
 
   /** Chooses who is offered the deliveries that are ordered from now on. */
-  record SetDrivers(String restaurantId, DriverPolicy drivers, long atMillis) implements RestaurantEdit {
+  record SetDrivers(String restaurantId, DriverPolicy drivers, long atMillis)
+      implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(40, "drivers");
     static final OperationType TYPE =
         RestaurantKeys.ofRestaurant("set-drivers", SetDrivers.class, KIND)
@@ -239,7 +261,10 @@ public sealed interface RestaurantEdit extends Operation {
     }
   }
 
-  /** Sets the payment methods that a restaurant accepts. At least one is a payment at the door, as a fallback for when the payment provider is unavailable. */
+  /**
+   * Sets the payment methods that a restaurant accepts. At least one is a payment at the door, as a
+   * fallback for when the payment provider is unavailable.
+   */
   record SetPaymentMethods(String restaurantId, List<PaymentMethod> methods, long atMillis)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(41, "payment_methods");

@@ -1,15 +1,20 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.Optional;
 import java.util.function.ToLongBiFunction;
 
-/** The index keys of restaurant edits (see {@link IndexEntry}). The subject key identifies the last-write-wins register that is edited, such as a dish. The audience key identifies the restaurant. Favourites are registers too, but their audience is the customer. The keys are stored on disk, so they must never change. */
+/**
+ * The index keys of restaurant edits (see {@link IndexEntry}). The subject key identifies the
+ * last-write-wins register that is edited, such as a dish. The audience key identifies the
+ * restaurant. Favourites are registers too, but their audience is the customer. The keys are stored
+ * on disk, so they must never change.
+ */
 public final class RestaurantKeys {
 
   private RestaurantKeys() {}

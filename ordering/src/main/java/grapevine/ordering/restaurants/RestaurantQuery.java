@@ -98,7 +98,10 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
 
   record FoundVat(Vat vat) implements Answer {}
 
-  /** Reads how many portions of these dishes are left. Without ids, it reads all dishes with limited stock. */
+  /**
+   * Reads how many portions of these dishes are left. Without ids, it reads all dishes with limited
+   * stock.
+   */
   record GetStock(String restaurantId, List<String> itemIds)
       implements RestaurantQuery<FoundStock> {
     public GetStock {

@@ -1,14 +1,14 @@
 package grapevine.ordering.restaurants;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
+import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
 import grapevine.ordering.restaurants.RestaurantReader.ConfiguredRestaurant;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.reviews.ReviewReader;
@@ -95,7 +95,10 @@ public record RestaurantQueryHandler(
       throws CommittedState.Outdated {
     List<RestaurantSearchEntry> serving = new ArrayList<>();
     for (String id : kitchens.profiled(new Neighbourhood(find.postcode().outcode(), null))) {
-      kitchens.card(id).filter(searchEntry -> searchEntry.restaurant().isListed()).ifPresent(serving::add);
+      kitchens
+          .card(id)
+          .filter(searchEntry -> searchEntry.restaurant().isListed())
+          .ifPresent(serving::add);
     }
     boolean isMapAwaited = places.asksTheMap() && !where.wants().isEmpty();
     if (serving.isEmpty() && (isMapAwaited || where.isDenied() || !find.postcode().hasPlace())) {
@@ -157,7 +160,8 @@ public record RestaurantQueryHandler(
             run.get().restaurant().terms().zones().stream().anyMatch(it -> it.extraFeePence() > 0));
   }
 
-  private RestaurantSummary summary(ConfiguredRestaurant run, long atMillis) throws CommittedState.Outdated {
+  private RestaurantSummary summary(ConfiguredRestaurant run, long atMillis)
+      throws CommittedState.Outdated {
     Restaurant restaurant = run.restaurant();
     return RestaurantSearch.summary(
         restaurant, reviews.rating(restaurant.id()), null, atMillis, false);

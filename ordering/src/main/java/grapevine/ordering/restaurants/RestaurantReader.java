@@ -2,22 +2,25 @@ package grapevine.ordering.restaurants;
 
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationTypes;
-import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.Position;
-import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.OpenDataReader;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataReader;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.OperationKind;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.Lexicon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads restaurants from one committed state in their current form: the built-in data with the owners' changes. For a real restaurant, data from providers replaces the built-in data. */
+/**
+ * Reads restaurants from one committed state in their current form: the built-in data with the
+ * owners' changes. For a real restaurant, data from providers replaces the built-in data.
+ */
 public final class RestaurantReader {
   private final CommittedState committed;
   private final RestaurantCaches caches;
@@ -38,7 +41,8 @@ public final class RestaurantReader {
    *
    * @param edited empty while nobody has edited it
    */
-  public record ConfiguredRestaurant(Restaurant restaurant, Optional<RestaurantConfiguration> edited) {
+  public record ConfiguredRestaurant(
+      Restaurant restaurant, Optional<RestaurantConfiguration> edited) {
     public RestaurantConfiguration kitchen() {
       return edited.orElseGet(restaurant::kitchen);
     }
@@ -53,11 +57,15 @@ public final class RestaurantReader {
         committed,
         () -> {
           // Only profiles say where a restaurant delivers, so a new menu must not drop this list.
-          RestaurantReader searchEntries = new RestaurantReader(committed.unrecorded(), caches, catalogue);
+          RestaurantReader searchEntries =
+              new RestaurantReader(committed.unrecorded(), caches, catalogue);
           List<String> nearby = new ArrayList<>();
           for (String id : caches.profiled().ids(committed)) {
             // One without a card can get it from a provider, without a new profile.
-            if (searchEntries.card(id).map(searchEntry -> where.mayBeReachedBy(searchEntry.restaurant())).orElse(true)) {
+            if (searchEntries
+                .card(id)
+                .map(searchEntry -> where.mayBeReachedBy(searchEntry.restaurant()))
+                .orElse(true)) {
               nearby.add(id);
             }
           }
@@ -113,14 +121,16 @@ public final class RestaurantReader {
         : readReal(restaurantId);
   }
 
-  private Optional<ConfiguredRestaurant> readOpened(String restaurantId) throws CommittedState.Outdated {
+  private Optional<ConfiguredRestaurant> readOpened(String restaurantId)
+      throws CommittedState.Outdated {
     Optional<RestaurantProfile> profile = profile(restaurantId);
     return profile.isEmpty()
         ? Optional.empty()
         : Optional.of(read(Restaurant.opened(restaurantId, profile.get())));
   }
 
-  private Optional<ConfiguredRestaurant> readPlaced(String restaurantId) throws CommittedState.Outdated {
+  private Optional<ConfiguredRestaurant> readPlaced(String restaurantId)
+      throws CommittedState.Outdated {
     Optional<Postcode> postcode = Catalogue.placeOf(restaurantId);
     if (postcode.isEmpty()) {
       return Optional.empty();
@@ -137,7 +147,8 @@ public final class RestaurantReader {
     return placed.isEmpty() ? Optional.empty() : Optional.of(read(placed.get()));
   }
 
-  private Optional<ConfiguredRestaurant> readReal(String restaurantId) throws CommittedState.Outdated {
+  private Optional<ConfiguredRestaurant> readReal(String restaurantId)
+      throws CommittedState.Outdated {
     Optional<RestaurantFound> found = provided.restaurant(restaurantId);
     return found.isEmpty()
         ? Optional.empty()

@@ -3,12 +3,12 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.DemoTown;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
 import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.IndexedWords.Search;
 import grapevine.ordering.text.SearchWords;
@@ -21,7 +21,12 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-/** Lists the restaurants that deliver to a postcode, page by page, with open restaurants first. A cursor contains a fingerprint of the search, the time of the first page and the id of the last restaurant shown. All pages are sorted as of that time, so no restaurant is skipped or repeated if some open or close in between. */
+/**
+ * Lists the restaurants that deliver to a postcode, page by page, with open restaurants first. A
+ * cursor contains a fingerprint of the search, the time of the first page and the id of the last
+ * restaurant shown. All pages are sorted as of that time, so no restaurant is skipped or repeated
+ * if some open or close in between.
+ */
 public record RestaurantSearch(Catalogue catalogue) {
   private static final String OWN = "own";
 
@@ -84,7 +89,10 @@ public record RestaurantSearch(Catalogue catalogue) {
     }
   }
 
-  /** Returns open restaurants before closed ones. Opening hours are slow to evaluate, so it checks only as many restaurants as the page needs. */
+  /**
+   * Returns open restaurants before closed ones. Opening hours are slow to evaluate, so it checks
+   * only as many restaurants as the page needs.
+   */
   private record OpenFirst(Queue<Found> sorted, Queue<Found> closed, long atMillis) {
     /** Null after the last one. */
     Found poll() {

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The data about a restaurant that lists and searches need. It keeps only the words of the dishes, so that the entries of a whole city fit in memory.
+ * The data about a restaurant that lists and searches need. It keeps only the words of the dishes,
+ * so that the entries of a whole city fit in memory.
  *
  * @param restaurant without its dishes
  * @param hasMenu whether there is anything to eat: a place from the map can be without a menu
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
  */
 public record RestaurantSearchEntry(
     Restaurant restaurant, boolean hasMenu, Set<String> kinds, IndexedWords words) {
-  public static RestaurantSearchEntry of(Restaurant restaurant, Catalogue catalogue, Lexicon lexicon) {
+  public static RestaurantSearchEntry of(
+      Restaurant restaurant, Catalogue catalogue, Lexicon lexicon) {
     List<String> dishes = new ArrayList<>();
     for (Menu.Category category : restaurant.menu().categories()) {
       dishes.add(category.name());

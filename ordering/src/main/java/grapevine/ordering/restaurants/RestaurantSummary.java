@@ -46,7 +46,10 @@ public record RestaurantSummary(
     services = services == null ? null : List.copyOf(services);
   }
 
-  /** The branding of a restaurant's shop, as shown in a list. All fields except the address can be null. */
+  /**
+   * The branding of a restaurant's shop, as shown in a list. All fields except the address can be
+   * null.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Shopfront(String address, String colour, String logo, String cover) {}
 

@@ -11,7 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The ids of all restaurants that have a profile: those created in this cluster, and others whose owners have given their location. The ids are read from the database once. After that, the writer reports each new row before it publishes a view with it. So the set includes every id of any view, but may also include newer ones. */
+/**
+ * The ids of all restaurants that have a profile: those created in this cluster, and others whose
+ * owners have given their location. The ids are read from the database once. After that, the writer
+ * reports each new row before it publishes a view with it. So the set includes every id of any
+ * view, but may also include newer ones.
+ */
 public final class RestaurantsWithProfile {
   private static final int PAGE_ROWS = 1_000;
 

@@ -1,8 +1,8 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.ordering.state.CursorCodec;
 import java.util.concurrent.TimeUnit;
 
 /**

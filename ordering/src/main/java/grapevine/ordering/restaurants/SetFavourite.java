@@ -3,15 +3,16 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.Optional;
 
 /**
- * Marks or unmarks a customer's favourite restaurant. If there are several, the newest by (Lamport timestamp, call id) wins.
+ * Marks or unmarks a customer's favourite restaurant. If there are several, the newest by (Lamport
+ * timestamp, call id) wins.
  *
  * @param byAccount true if the customer was logged in. Then the guest id from which the account was
  *     made does not show the change. Else null, and not written

@@ -3,8 +3,8 @@ package grapevine.ordering.restaurants;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 
 /** Replaces all of a restaurant's VAT settings. Of concurrent updates, the newest wins. */
 public record SetVat(String restaurantId, Vat vat, long atMillis) implements Operation {

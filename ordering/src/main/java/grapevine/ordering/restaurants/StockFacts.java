@@ -1,16 +1,19 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.state.CommittedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The stored facts about limited dishes, and their keys. They are stored on disk, so they must never change. */
+/**
+ * The stored facts about limited dishes, and their keys. They are stored on disk, so they must
+ * never change.
+ */
 public final class StockFacts {
 
   private StockFacts() {}
@@ -108,7 +111,8 @@ public final class StockFacts {
     }
   }
 
-  public static StockFact stockOf(String restaurantId, FactReader facts) throws CommittedState.Outdated {
+  public static StockFact stockOf(String restaurantId, FactReader facts)
+      throws CommittedState.Outdated {
     return facts.find(stockKey(restaurantId), StockFact.class).orElse(StockFact.NONE);
   }
 }

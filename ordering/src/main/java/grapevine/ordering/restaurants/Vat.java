@@ -3,8 +3,8 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A restaurant's VAT settings. They are stored separately from the dishes, so that no menu edit or import can lose a rate. A null or missing value has not been stated, and is never guessed.
+ * A restaurant's VAT settings. They are stored separately from the dishes, so that no menu edit or
+ * import can lose a rate. A null or missing value has not been stated, and is never guessed.
  *
  * @param number such as GB123456789; null if the restaurant is not registered
  * @param name the seller's name, if it is not the restaurant's

@@ -3,13 +3,14 @@ package grapevine.ordering.reviews;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 
 /**
- * Sets the restaurant's reply to the review of an order. The newest by (Lamport timestamp, call id) wins. The reply stays when the customer changes the review.
+ * Sets the restaurant's reply to the review of an order. The newest by (Lamport timestamp, call id)
+ * wins. The reply stays when the customer changes the review.
  *
  * @param reviewId the version of the review that it answers
  * @param text null to take the answer back

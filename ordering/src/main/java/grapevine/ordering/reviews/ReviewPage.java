@@ -30,7 +30,8 @@ public record ReviewPage(
       String by,
       String at,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String id,
-      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) RestaurantReply answer) {}
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          RestaurantReply answer) {}
 
   /**
    * @param reviewChanged whether the customer has changed the review that the restaurant saw

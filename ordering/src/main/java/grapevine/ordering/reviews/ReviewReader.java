@@ -1,16 +1,16 @@
 package grapevine.ordering.reviews;
 
-import grapevine.ordering.state.CursorCodec;
-import grapevine.ordering.state.ReadCache;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
+import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.ReadCache;
 import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Reads reviews from one committed state. If an order has several reviews, the newest by (Lamport timestamp, call id) wins. The index lists them newest first, too. */
+/**
+ * Reads reviews from one committed state. If an order has several reviews, the newest by (Lamport
+ * timestamp, call id) wins. The index lists them newest first, too.
+ */
 public record ReviewReader(CommittedState committed, ReadCache<String, Rating> ratings) {
   /** The average of a restaurant is made from at most this many of its newest rows. */
   private static final int COUNTED = 500;
@@ -48,7 +51,10 @@ public record ReviewReader(CommittedState committed, ReadCache<String, Rating> r
         items.add(item(written.get()));
       }
     }
-    String next = rows.size() > limit ? CursorCodec.encode(CursorCodec.Tag.REVIEWS, rows.get(limit - 1)) : null;
+    String next =
+        rows.size() > limit
+            ? CursorCodec.encode(CursorCodec.Tag.REVIEWS, rows.get(limit - 1))
+            : null;
     Rating rating = readRating(restaurantId);
     return new ListReviews.FoundReviews(
         new ReviewPage(restaurantId, rating.average(), rating.count(), items, next));
@@ -125,7 +131,8 @@ public record ReviewReader(CommittedState committed, ReadCache<String, Rating> r
         .isPresent();
   }
 
-  private Optional<ReviewWithRow> newest(CallId order, String orderId) throws CommittedState.Outdated {
+  private Optional<ReviewWithRow> newest(CallId order, String orderId)
+      throws CommittedState.Outdated {
     List<OperationRow> rows =
         committed.newest(
             RowIndex.SUBJECT, IndexKeys.ofOrder(order), WriteReview.KIND, ListCursor.START, NEWEST);

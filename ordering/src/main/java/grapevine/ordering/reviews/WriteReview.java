@@ -2,13 +2,13 @@ package grapevine.ordering.reviews;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.IndexKeys;
-import grapevine.ordering.accounts.Author;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Author;
 import java.util.Optional;
 
 /** A review of an order. If there are several, the newest by (Lamport timestamp, call id) wins. */

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Picks an illustration for a demo dish or restaurant. Real dishes and restaurants get none, because a picture would promise something that the restaurant has not stated.
+ * Picks an illustration for a demo dish or restaurant. Real dishes and restaurants get none,
+ * because a picture would promise something that the restaurant has not stated.
  *
  * <p>An illustration is three times as wide as it is high. Its middle square shows only the dish.
  */

@@ -3,7 +3,10 @@ package grapevine.ordering.shops;
 import grapevine.common.photo.PhotoBlob;
 import java.util.Optional;
 
-/** Converts between the hash of a photo, which the replicated state stores, and its path, which pages and the API use. */
+/**
+ * Converts between the hash of a photo, which the replicated state stores, and its path, which
+ * pages and the API use.
+ */
 public final class Photo {
   private static final String PATH = "/photos/";
 

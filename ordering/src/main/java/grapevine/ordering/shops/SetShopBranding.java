@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * @param logo the hash of a photo, like the cover
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record SetShopBranding(String restaurantId, String colour, String logo, String cover, long atMillis)
+public record SetShopBranding(
+    String restaurantId, String colour, String logo, String cover, long atMillis)
     implements Operation {
 
   private static final Pattern COLOUR = Pattern.compile("#[0-9a-f]{6}");

@@ -27,8 +27,7 @@ public record Shop(
 
   /** The shop of a cluster below feature level 6, which stores nothing about shops. */
   public static Shop plain(String restaurantId, String name) {
-    return new Shop(
-        restaurantId, ShopSlug.derived(restaurantId, name), null, null, null, Map.of());
+    return new Shop(restaurantId, ShopSlug.derived(restaurantId, name), null, null, null, Map.of());
   }
 
   public String path() {

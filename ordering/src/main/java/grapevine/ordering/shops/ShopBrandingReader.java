@@ -1,7 +1,7 @@
 package grapevine.ordering.shops;
 
-import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
 import java.util.Optional;
 
 /** Reads the branding that owners have set for their shops, from one committed state. */

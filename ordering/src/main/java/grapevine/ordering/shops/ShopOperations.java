@@ -1,15 +1,19 @@
 package grapevine.ordering.shops;
 
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.OperationType;
-import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationType;
 import java.util.List;
 import java.util.Optional;
 
-/** The operation types of shops, and their index keys. The subject key identifies the register. All rows share one audience key, by which {@link UsedPhotos} finds them. The keys are stored on disk, so they must never change. */
+/**
+ * The operation types of shops, and their index keys. The subject key identifies the register. All
+ * rows share one audience key, by which {@link UsedPhotos} finds them. The keys are stored on disk,
+ * so they must never change.
+ */
 public final class ShopOperations {
   public static final OperationKind KIND = new OperationKind(81, "shop");
 

@@ -1,32 +1,36 @@
 package grapevine.ordering.shops;
 
-import grapevine.ordering.places.PlaceQuery;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.CatalogueQueries;
-import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.restaurants.ConfiguredDish;
-import grapevine.ordering.restaurants.RestaurantReader;
-import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.restaurants.Restaurant;
-import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantReader;
+import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Answers queries about shops from one committed state. Only demo restaurants get generated branding. */
-public record ShopReader(FactReader facts, RestaurantReader kitchens, RestaurantsWithProfile profiled) {
+/**
+ * Answers queries about shops from one committed state. Only demo restaurants get generated
+ * branding.
+ */
+public record ShopReader(
+    FactReader facts, RestaurantReader kitchens, RestaurantsWithProfile profiled) {
   private static final int PAGE_SHOPS = 500;
 
   /** A cluster for one restaurant can have a few former ones, which are off the lists. */
@@ -69,7 +73,8 @@ public record ShopReader(FactReader facts, RestaurantReader kitchens, Restaurant
     return new RestaurantQuery.FoundRestaurants(found.page().with(items));
   }
 
-  private Optional<RestaurantReader.ConfiguredRestaurant> at(String address) throws CommittedState.Outdated {
+  private Optional<RestaurantReader.ConfiguredRestaurant> at(String address)
+      throws CommittedState.Outdated {
     Optional<RestaurantReader.ConfiguredRestaurant> byId = kitchens.find(ShopSlug.idIn(address));
     if (byId.isPresent()) {
       return byId;
@@ -96,7 +101,8 @@ public record ShopReader(FactReader facts, RestaurantReader kitchens, Restaurant
     return shown.size() == 1 ? kitchens.find(shown.get(0).id()) : Optional.empty();
   }
 
-  private Answer found(Optional<RestaurantReader.ConfiguredRestaurant> run) throws CommittedState.Outdated {
+  private Answer found(Optional<RestaurantReader.ConfiguredRestaurant> run)
+      throws CommittedState.Outdated {
     if (run.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
@@ -128,7 +134,12 @@ public record ShopReader(FactReader facts, RestaurantReader kitchens, Restaurant
       String id, String name, List<String> cuisines, boolean isInvented)
       throws CommittedState.Outdated {
     Optional<SetShopBranding> look =
-        LastWriteRegisters.remembered(SetShopBranding.class, ShopOperations.KIND, SetShopBranding::restaurantId, id, facts.committed());
+        LastWriteRegisters.remembered(
+            SetShopBranding.class,
+            ShopOperations.KIND,
+            SetShopBranding::restaurantId,
+            id,
+            facts.committed());
     Optional<String> colour = look.map(SetShopBranding::colour);
     Optional<String> cover = look.map(SetShopBranding::cover).map(Photo::path);
     if (isInvented) {
@@ -159,7 +170,8 @@ public record ShopReader(FactReader facts, RestaurantReader kitchens, Restaurant
         new TreeMap<>(photos(id, dishes.stream().map(ConfiguredDish::id).toList()));
     if (areInvented) {
       for (ConfiguredDish dish : dishes) {
-        DemoIllustrations.ofDish(dish.name()).ifPresent(drawing -> pictures.putIfAbsent(dish.id(), drawing));
+        DemoIllustrations.ofDish(dish.name())
+            .ifPresent(drawing -> pictures.putIfAbsent(dish.id(), drawing));
       }
     }
     return pictures;

@@ -2,8 +2,8 @@ package grapevine.ordering.shops;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.Slug;
 import java.util.ArrayList;
@@ -12,9 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The last part of a shop's URL, such as nonnas-pizza. It contains only a to z, digits and single dashes, so that anybody can type it from a leaflet and no two slugs look alike.
+ * The last part of a shop's URL, such as nonnas-pizza. It contains only a to z, digits and single
+ * dashes, so that anybody can type it from a leaflet and no two slugs look alike.
  *
- * <p>A shop without a slug from {@link SetShopSlug} has a <i>derived</i> slug: its name, two dashes and its id. A derived slug needs no majority and no feature level.
+ * <p>A shop without a slug from {@link SetShopSlug} has a <i>derived</i> slug: its name, two dashes
+ * and its id. A derived slug needs no majority and no feature level.
  */
 public final class ShopSlug {
   public static final String PATH = "/r/";

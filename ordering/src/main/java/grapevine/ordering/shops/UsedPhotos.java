@@ -1,10 +1,10 @@
 package grapevine.ordering.shops;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.Operation;
 import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
@@ -20,9 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the photos that a committed state uses, page by page. The photo of a deleted dish is unused; the photo of a hidden dish is used.
+ * Lists the photos that a committed state uses, page by page. The photo of a deleted dish is
+ * unused; the photo of a hidden dish is used.
  *
- * <p>Later pages may be read from newer states. They then list every photo that stayed unchanged throughout, but can miss one that was set or moved in the meantime.
+ * <p>Later pages may be read from newer states. They then list every photo that stayed unchanged
+ * throughout, but can miss one that was set or moved in the meantime.
  */
 public record UsedPhotos(CommittedState committed, RestaurantReader kitchens) {
   private static final int PAGE_ROWS = 200;

@@ -67,7 +67,10 @@ public final class CacheDependencies {
     }
   }
 
-  /** A node in the list of cached values that have read a key. The list is doubly linked, because most keys have one reader but some have many. */
+  /**
+   * A node in the list of cached values that have read a key. The list is doubly linked, because
+   * most keys have one reader but some have many.
+   */
   private static final class Link {
     private final Read read;
     private final Entry<?> entry;

@@ -1,8 +1,8 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.OperationKind;
 import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.CacheDependencies.Read;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables are newer than the view, this throws {@link Outdated}. For a {@link ReadCache}, it records the keys that are read. Not thread-safe. */
+/**
+ * Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables are
+ * newer than the view, this throws {@link Outdated}. For a {@link ReadCache}, it records the keys
+ * that are read. Not thread-safe.
+ */
 public final class CommittedState {
   /** Newest first, as {@link WrittenRows#newest} orders them. */
   public static final Comparator<OperationRow> NEWEST_FIRST =

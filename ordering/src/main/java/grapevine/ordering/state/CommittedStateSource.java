@@ -1,6 +1,5 @@
 package grapevine.ordering.state;
 
-
 /** Gives access to the newest committed state. Not thread-safe. */
 public interface CommittedStateSource extends AutoCloseable {
   <T> T newest(Reading<T> reading);

@@ -1,12 +1,15 @@
 package grapevine.ordering.state;
 
-import java.util.Optional;
-import java.util.Base64;
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
 import grapevine.protocol.CallId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
 /**
- * Converts between positions in lists and the opaque cursors that clients get. Cursors contain no secret. The formats must never change: clients keep cursors across upgrades, members of different releases read each other's, and a reconciliation stores one.
+ * Converts between positions in lists and the opaque cursors that clients get. Cursors contain no
+ * secret. The formats must never change: clients keep cursors across upgrades, members of different
+ * releases read each other's, and a reconciliation stores one.
  */
 public final class CursorCodec {
   private static final short MAGIC = 0x6f31;
@@ -14,7 +17,9 @@ public final class CursorCodec {
   private static final String VOUCHER_TAG = "v";
   private static final char SCAN_SEPARATOR = '.';
 
-  /** The lists whose cursors start with a letter, so that a cursor of a different list is refused. */
+  /**
+   * The lists whose cursors start with a letter, so that a cursor of a different list is refused.
+   */
   public enum Tag {
     NOTICES("n"),
     THREAD("t"),

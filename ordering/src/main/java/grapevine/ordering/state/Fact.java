@@ -1,11 +1,11 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.OperationKind;
-import grapevine.ordering.IndexEntry;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A key-value pair that a forced update has written (R23), stored as the body of a row. The row's call id is derived from the fact's key. So facts are treated like executed operations: the digest and snapshots contain them, and peers can repair them. A later value replaces the row.
+ * A key-value pair that a forced update has written (R23), stored as the body of a row. The row's
+ * call id is derived from the fact's key. So facts are treated like executed operations: the digest
+ * and snapshots contain them, and peers can repair them. A later value replaces the row.
  *
  * @param op always {@link #OP}, by which the row is indexed
  */

@@ -1,12 +1,16 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.OperationKind;
 import com.github.benmanes.caffeine.cache.Cache;
 import grapevine.common.Caches;
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
-/** Caches the rows of the facts that forced updates have used most recently. The next forced update and the outbox usually need the same facts, and under load {@link RecentRows} keeps a row for only a second. The core's thread writes, and any thread reads. */
+/**
+ * Caches the rows of the facts that forced updates have used most recently. The next forced update
+ * and the outbox usually need the same facts, and under load {@link RecentRows} keeps a row for
+ * only a second. The core's thread writes, and any thread reads.
+ */
 public final class FactCache {
   private static final int BYTES_MAX = 8 << 20;
   private static final int ENTRY_BYTES = 300;

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Reads last-write-wins registers. A register's value is its newest row by (Lamport timestamp, call id), which the index lists first. */
+/**
+ * Reads last-write-wins registers. A register's value is its newest row by (Lamport timestamp, call
+ * id), which the index lists first.
+ */
 public record LastWriteRegisters(CommittedState committed) {
   /**
    * How many rows are read to find a register's newest one. Some can belong to other registers with
@@ -32,16 +35,15 @@ public record LastWriteRegisters(CommittedState committed) {
       String restaurantId,
       CommittedState committed)
       throws CommittedState.Outdated {
-    return committed
-        .cached(
-            kind.label() + "/" + restaurantId,
-            () ->
-                new LastWriteRegisters(committed)
-                    .newest(
-                        type,
-                        kind.register(restaurantId),
-                        kind,
-                        set -> restaurantOf.apply(set).equals(restaurantId)));
+    return committed.cached(
+        kind.label() + "/" + restaurantId,
+        () ->
+            new LastWriteRegisters(committed)
+                .newest(
+                    type,
+                    kind.register(restaurantId),
+                    kind,
+                    set -> restaurantOf.apply(set).equals(restaurantId)));
   }
 
   /** A register's value and the row that has it. */

@@ -4,7 +4,8 @@ import grapevine.protocol.CallId;
 import java.util.Comparator;
 
 /**
- * A position in a sorted list of rows. {@link CursorCodec} converts it to the text that clients get. {@code atMillis} is the sort key: the time when a row was created, or its Lamport timestamp.
+ * A position in a sorted list of rows. {@link CursorCodec} converts it to the text that clients
+ * get. {@code atMillis} is the sort key: the time when a row was created, or its Lamport timestamp.
  */
 public record ListCursor(long atMillis, CallId callId) {
   /** The start of a list, before its newest row. */
@@ -28,5 +29,4 @@ public record ListCursor(long atMillis, CallId callId) {
   public static ListCursor at(OperationRow row) {
     return new ListCursor(row.indexEntry().atMillis(), row.callId());
   }
-
 }

@@ -7,9 +7,15 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Caches the state of recently changed orders: all open orders that fit, and the most recently finished ones. Only {@code WorkListUpdater} writes here, and it replaces or removes an order whenever a row changes it. Any thread reads. */
+/**
+ * Caches the state of recently changed orders: all open orders that fit, and the most recently
+ * finished ones. Only {@code WorkListUpdater} writes here, and it replaces or removes an order
+ * whenever a row changes it. Any thread reads.
+ */
 public final class LiveOrders {
-  /** The state of one order. The package {@code orders} defines it; this cache needs only its size. */
+  /**
+   * The state of one order. The package {@code orders} defines it; this cache needs only its size.
+   */
   public interface State {
     /** The size of the order's rows as JSON. */
     int bytes();

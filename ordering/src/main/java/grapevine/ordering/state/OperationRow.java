@@ -1,11 +1,11 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.OperationKind;
-import grapevine.ordering.IndexEntry;
 import grapevine.common.Json;
 import grapevine.common.Sha256;
 import grapevine.ordering.ErasedValues;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.ExecutedOperations.Execution;

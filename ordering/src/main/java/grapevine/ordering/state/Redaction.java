@@ -1,12 +1,12 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.OperationKind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.OperationKind;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Update;
@@ -14,7 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Computes what remains of an operation or a fact after erasure. Every member must produce the same bytes, whatever its release. So this class works on the raw JSON, and its output must never change. */
+/**
+ * Computes what remains of an operation or a fact after erasure. Every member must produce the same
+ * bytes, whatever its release. So this class works on the raw JSON, and its output must never
+ * change.
+ */
 public final class Redaction {
   /** All that is left of a message, a review, a favourite or a contact: its call id is known. */
   private static final Payload NOTHING = Payload.of("{\"op\":\"erased\"}");
@@ -25,7 +29,8 @@ public final class Redaction {
   public static Update of(Update update, OperationKind kind) {
     boolean isKept = kind == OperationKind.ORDER || kind == OperationKind.ORDER_EVENT;
     Payload left = isKept ? ofOrder(update.operation()) : NOTHING;
-    return new Update(update.callId(), update.prev(), update.lamport(), ErasedValues.REQUEST_HASH, left);
+    return new Update(
+        update.callId(), update.prev(), update.lamport(), ErasedValues.REQUEST_HASH, left);
   }
 
   /** The row that takes the place of an operation's row. */

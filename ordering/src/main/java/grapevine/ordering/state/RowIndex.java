@@ -1,6 +1,7 @@
 package grapevine.ordering.state;
 
 import grapevine.ordering.IndexEntry;
+
 /** The two indexes by which rows are listed ({@link IndexEntry}). */
 public enum RowIndex {
   SUBJECT("subject"),

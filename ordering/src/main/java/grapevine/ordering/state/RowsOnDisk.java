@@ -1,12 +1,13 @@
 package grapevine.ordering.state;
 
 import grapevine.ordering.execution.WorkListUpdater;
-import grapevine.ordering.execution.OrderingState;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the rows that {@code OrderingState} no longer keeps in memory. Used by the core's thread. */
+/**
+ * Reads the rows that {@code OrderingState} no longer keeps in memory. Used by the core's thread.
+ */
 public interface RowsOnDisk {
   /** For a state that stays in memory. */
   RowsOnDisk NONE = callId -> Optional.empty();

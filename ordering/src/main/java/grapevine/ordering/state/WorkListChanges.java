@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How the work lists have changed since the tables were last written. As with {@link RecentRows}, the core's thread writes, and any thread reads up to a sequence number. */
+/**
+ * How the work lists have changed since the tables were last written. As with {@link RecentRows},
+ * the core's thread writes, and any thread reads up to a sequence number.
+ */
 public final class WorkListChanges {
   /**
    * An order has entered a list, has changed in it, or has left it.

@@ -6,7 +6,8 @@ import grapevine.ordering.Position;
 import grapevine.protocol.CallId;
 
 /**
- * An entry in a work list: an index of unfinished work, such as the open orders of a kitchen or a courier. A {@link WorkListFact} is listed in the same way, under the call id of its row.
+ * An entry in a work list: an index of unfinished work, such as the open orders of a kitchen or a
+ * courier. A {@link WorkListFact} is listed in the same way, under the call id of its row.
  *
  * @param list one of {@link grapevine.ordering.IndexKeys}
  * @param place what the list is sorted by: a time, and the call id of the order

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The money received for a set of orders, whatever their status. It can be reconciled with the payment provider's account and with the till.
+ * The money received for a set of orders, whatever their status. It can be reconciled with the
+ * payment provider's account and with the till.
  *
  * @param ways what was charged or collected, before any refund
  * @param toCardsPence refunds that the provider has made
@@ -97,7 +98,8 @@ public record CashReport(
   static final class Sum {
     private static final String NOBODY = "";
 
-    private final Map<ReportedPaymentMethod, MethodTotal> ways = new EnumMap<>(ReportedPaymentMethod.class);
+    private final Map<ReportedPaymentMethod, MethodTotal> ways =
+        new EnumMap<>(ReportedPaymentMethod.class);
     private final Map<String, Driver> drivers = new TreeMap<>();
     private long toCardsPence;
     private long byHandPence;
@@ -107,7 +109,8 @@ public record CashReport(
     private long unpaidPence;
 
     void add(Order order) {
-      ReportedPaymentMethod.paidFor(order).forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
+      ReportedPaymentMethod.paidFor(order)
+          .forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
       if (order.payment() != null) {
         order.payment().refunds().forEach(this::count);
       }

@@ -1,8 +1,8 @@
 package grapevine.ordering.takings;
 
-import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 

@@ -52,7 +52,10 @@ public record Receipt(
     VAT_RECEIPT
   }
 
-  /** The restaurant's details on a receipt. Address and VAT number are null if the restaurant has not given them. */
+  /**
+   * The restaurant's details on a receipt. Address and VAT number are null if the restaurant has
+   * not given them.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Seller(String name, String address, String vatNumber) {}
 

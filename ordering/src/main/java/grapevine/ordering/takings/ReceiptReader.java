@@ -2,12 +2,12 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
@@ -16,7 +16,10 @@ import java.util.Optional;
 
 /** Reads the data for an order's receipt from one committed state. */
 public record ReceiptReader(
-    CommittedState committed, OrderQueryHandler orders, RestaurantReader kitchens, Catalogue catalogue) {
+    CommittedState committed,
+    OrderQueryHandler orders,
+    RestaurantReader kitchens,
+    Catalogue catalogue) {
 
   public Answer answer(GetReceipt get) throws CommittedState.Outdated {
     Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());

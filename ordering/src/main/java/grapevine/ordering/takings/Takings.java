@@ -121,7 +121,10 @@ public record Takings(
         newMoney);
   }
 
-  /** Adds up orders, or the takings of several days. Add the newest first, so that dishes get their latest names. Not thread-safe. */
+  /**
+   * Adds up orders, or the takings of several days. Add the newest first, so that dishes get their
+   * latest names. Not thread-safe.
+   */
   public static final class Sum {
     private final Map<FulfilmentType, long[]> services = new EnumMap<>(FulfilmentType.class);
     private final Map<String, Dish> dishes = new TreeMap<>();

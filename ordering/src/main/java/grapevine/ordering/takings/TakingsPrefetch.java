@@ -8,7 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Queues past days whose takings are not cached yet. A restaurant that has listed its orders may soon ask for the year's totals. So idle query threads compute them in advance, one day at a time, newest first. Thread-safe. */
+/**
+ * Queues past days whose takings are not cached yet. A restaurant that has listed its orders may
+ * soon ask for the year's totals. So idle query threads compute them in advance, one day at a time,
+ * newest first. Thread-safe.
+ */
 public final class TakingsPrefetch {
   private static final int DAYS = 366;
 

@@ -1,14 +1,14 @@
 package grapevine.ordering.takings;
 
-import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Answer;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.time.LocalDate;
@@ -52,7 +52,8 @@ public record TakingsReader(
 
   /** Reads a day before anybody asks for it. Returns false if there is none to read. */
   public boolean readAhead() throws CommittedState.Outdated {
-    Optional<TakingsPrefetch.PendingDays> next = memory.isFull() ? Optional.empty() : memory.ahead().next();
+    Optional<TakingsPrefetch.PendingDays> next =
+        memory.isFull() ? Optional.empty() : memory.ahead().next();
     if (next.isPresent()) {
       ofDay(next.get().restaurantId(), next.get().day(), next.get().nowMillis());
     }

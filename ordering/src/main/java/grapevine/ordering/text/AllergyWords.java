@@ -3,7 +3,10 @@ package grapevine.ordering.text;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Detects whether a customer's note may mention an allergy, so that the kitchen does not overlook it. False positives are better than false negatives. */
+/**
+ * Detects whether a customer's note may mention an allergy, so that the kitchen does not overlook
+ * it. False positives are better than false negatives.
+ */
 public final class AllergyWords {
   /** Parts of words, also as people misspell them: alergic, celiac, intollerant. */
   private static final List<String> PARTS =

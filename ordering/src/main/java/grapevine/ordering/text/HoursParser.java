@@ -8,7 +8,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Parses opening hours as people write them, such as "Mon-Fri" and "12-2:30pm, 5pm-10pm". Ambiguous input is rejected with a message that says how to write it. */
+/**
+ * Parses opening hours as people write them, such as "Mon-Fri" and "12-2:30pm, 5pm-10pm". Ambiguous
+ * input is rejected with a message that says how to write it.
+ */
 public final class HoursParser {
   /** The days as the API writes them. */
   public static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");

@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The searchable words of a heading and its entries, such as a restaurant and its dishes, stored as {@link Lexicon} numbers. Immutable. */
+/**
+ * The searchable words of a heading and its entries, such as a restaurant and its dishes, stored as
+ * {@link Lexicon} numbers. Immutable.
+ */
 public final class IndexedWords {
   private static final int END = -1;
 

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The text that a user has typed to find a person, a place or an order: words, a phone number or a postcode. */
+/**
+ * The text that a user has typed to find a person, a place or an order: words, a phone number or a
+ * postcode.
+ */
 public final class SearchTerm {
   /** Fewer digits can be anything. */
   private static final int PHONE_DIGITS_MIN = 4;

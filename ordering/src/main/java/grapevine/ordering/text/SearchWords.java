@@ -8,7 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Splits a text into normalized words for searching. Case, accents, apostrophes and plurals are ignored, and so is "and". The words are computed once, so they can be kept in an index ({@link IndexedWords}). */
+/**
+ * Splits a text into normalized words for searching. Case, accents, apostrophes and plurals are
+ * ignored, and so is "and". The words are computed once, so they can be kept in an index ({@link
+ * IndexedWords}).
+ */
 public record SearchWords(List<Word> words) {
   private static final Pattern APOSTROPHES = Pattern.compile("'");
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");

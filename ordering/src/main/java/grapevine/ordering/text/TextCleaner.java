@@ -3,7 +3,10 @@ package grapevine.ordering.text;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 
-/** Removes unintended characters from typed and pasted text. Control characters and unpaired surrogates are dropped, because they cannot be shown, logged or forwarded unchanged. */
+/**
+ * Removes unintended characters from typed and pasted text. Control characters and unpaired
+ * surrogates are dropped, because they cannot be shown, logged or forwarded unchanged.
+ */
 public final class TextCleaner {
   private static final Pattern OUTER_BREAKS = Pattern.compile("^\n+|\n+$");
 

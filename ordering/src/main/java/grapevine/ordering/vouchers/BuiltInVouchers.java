@@ -1,6 +1,7 @@
 package grapevine.ordering.vouchers;
 
 import java.util.Optional;
+
 /** The demo vouchers that ship with Grapevine. They are not part of the replicated state. */
 public interface BuiltInVouchers {
   boolean hasVoucher(String code);

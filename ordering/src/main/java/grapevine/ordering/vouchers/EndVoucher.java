@@ -4,7 +4,10 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 
-/** Forced update: ends a voucher, so that new orders cannot use it. Existing orders keep their discount, and the code cannot be reused. */
+/**
+ * Forced update: ends a voucher, so that new orders cannot use it. Existing orders keep their
+ * discount, and the code cannot be reused.
+ */
 public record EndVoucher(String code) implements ForcedOperation {
 
   public EndVoucher {

@@ -9,7 +9,10 @@ public record GetVoucher(String code) implements Query<GetVoucher.FoundVoucher> 
     Bounds.required("code", code, Bounds.ID_CHARS);
   }
 
-  /** A voucher and its usage. For a built-in voucher only the code is filled in, because its terms have a different structure. */
+  /**
+   * A voucher and its usage. For a built-in voucher only the code is filled in, because its terms
+   * have a different structure.
+   */
   public record FoundVoucher(String code, boolean builtIn, long discountPence, int limit, int used)
       implements Answer {}
 }

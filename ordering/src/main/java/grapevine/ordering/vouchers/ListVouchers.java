@@ -6,7 +6,8 @@ import grapevine.ordering.Query;
 import java.util.List;
 
 /**
- * Lists issued vouchers, newest first. Vouchers issued below feature level 6 can be found only by their code. The front end checks the caller's permissions.
+ * Lists issued vouchers, newest first. Vouchers issued below feature level 6 can be found only by
+ * their code. The front end checks the caller's permissions.
  *
  * @param restaurantId null for all
  * @param code as it was typed, to find only this voucher; else null

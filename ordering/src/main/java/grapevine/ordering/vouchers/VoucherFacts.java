@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedFacts;
 import java.util.Optional;
 
-/** The stored facts about vouchers, and their keys. They are stored on disk, so they must never change. */
+/**
+ * The stored facts about vouchers, and their keys. They are stored on disk, so they must never
+ * change.
+ */
 public final class VoucherFacts {
 
   private VoucherFacts() {}

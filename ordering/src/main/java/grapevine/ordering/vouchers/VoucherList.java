@@ -4,7 +4,9 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 
 /**
- * A list of voucher codes, numbered from 1 in order of issue. Each entry is a separate fact, because no index covers the vouchers' rows, and a new index would change the digests of existing rows.
+ * A list of voucher codes, numbered from 1 in order of issue. Each entry is a separate fact,
+ * because no index covers the vouchers' rows, and a new index would change the digests of existing
+ * rows.
  *
  * @param restaurantId null for the list of all vouchers
  */

@@ -1,13 +1,13 @@
 package grapevine.ordering.vouchers;
 
-import grapevine.ordering.state.CursorCodec;
-import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
-import grapevine.ordering.vouchers.VoucherFacts.UsesFact;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.text.VoucherCodeParser;
+import grapevine.ordering.vouchers.VoucherFacts.UsesFact;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +35,10 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
             .find(list.lengthKey(), VoucherList.Length.class)
             .map(VoucherList.Length::codes)
             .orElse(0);
-    int number = query.cursor() == null ? total : Math.min(total, CursorCodec.decodeVoucherNumber(query.cursor()));
+    int number =
+        query.cursor() == null
+            ? total
+            : Math.min(total, CursorCodec.decodeVoucherNumber(query.cursor()));
     List<ListVouchers.Item> items = new ArrayList<>();
     for (int read = 0; number > 0 && read < query.limit(); number--, read++) {
       Optional<VoucherList.Entry> entry =
@@ -44,7 +47,8 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
         item(entry.get().code()).ifPresent(items::add);
       }
     }
-    return new ListVouchers.FoundVouchers(items, total, number > 0 ? CursorCodec.encodeVoucherNumber(number) : null);
+    return new ListVouchers.FoundVouchers(
+        items, total, number > 0 ? CursorCodec.encodeVoucherNumber(number) : null);
   }
 
   private Optional<ListVouchers.Item> item(String code) throws CommittedState.Outdated {
@@ -102,7 +106,8 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
         voucher.used());
   }
 
-  public boolean isUsedUp(String typed, VoucherUsageLimit use, VoucherFact issued, String customerId)
+  public boolean isUsedUp(
+      String typed, VoucherUsageLimit use, VoucherFact issued, String customerId)
       throws CommittedState.Outdated {
     String code = VoucherCode.parse(typed).orElseThrow();
     int inAll = issued == null ? uses(VoucherFacts.usesKey(code)) : issued.used();

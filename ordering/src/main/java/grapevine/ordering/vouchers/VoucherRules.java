@@ -13,7 +13,8 @@ import java.util.Optional;
  */
 public record VoucherRules(ForcedState state) {
   /** Empty unless the order has a voucher whose uses are counted. */
-  public Optional<ReservedVoucher> voucherOf(String typed, String customerId, VoucherUsageLimit builtIn) {
+  public Optional<ReservedVoucher> voucherOf(
+      String typed, String customerId, VoucherUsageLimit builtIn) {
     return VoucherCode.parse(typed)
         .filter(code -> issued(code).isPresent() || builtIn != null)
         .map(code -> new ReservedVoucher(code, customerId, builtIn));

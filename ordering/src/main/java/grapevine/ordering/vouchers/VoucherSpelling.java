@@ -2,7 +2,10 @@ package grapevine.ordering.vouchers;
 
 import grapevine.ordering.ForcedState;
 
-/** A stored fact: the exact spelling of a voucher code, stored under the code without dashes, because people omit or misplace them. */
+/**
+ * A stored fact: the exact spelling of a voucher code, stored under the code without dashes,
+ * because people omit or misplace them.
+ */
 public record VoucherSpelling(String code) {
   /**
    * @param code as {@link VoucherCode} spells it, with dashes anywhere

@@ -1,10 +1,10 @@
 package grapevine.ordering.watch;
 
-import grapevine.ordering.Position;
-import grapevine.ordering.Answer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Position;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
@@ -69,6 +69,9 @@ public record WatchResult(
   /** The customer of an order, as in {@link OrderPermissions}. */
   public record Customer(String id, boolean byAccount) {}
 
-  /** The pickup position of a delivery offer (null if unknown), and the time since which it has been offered. */
+  /**
+   * The pickup position of a delivery offer (null if unknown), and the time since which it has been
+   * offered.
+   */
   public record Offer(Position pickUp, long atMillis) {}
 }

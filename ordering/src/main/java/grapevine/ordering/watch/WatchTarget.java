@@ -1,20 +1,24 @@
 package grapevine.ordering.watch;
 
-import grapevine.ordering.Query;
-import grapevine.ordering.IndexKeys;
-import grapevine.ordering.orders.KitchenFilter;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.places.OfferCell;
 import java.util.List;
 
-/** An order, list or query result that an event stream shows. It does not name the viewer, so all viewers of the same target share one read. The front end checks their permissions against the {@link WatchResult.AllowedViewers} in the answer. */
+/**
+ * An order, list or query result that an event stream shows. It does not name the viewer, so all
+ * viewers of the same target share one read. The front end checks their permissions against the
+ * {@link WatchResult.AllowedViewers} in the answer.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "w")
 public sealed interface WatchTarget {
   /** The longest list of a kitchen or a courier. */
@@ -52,7 +56,8 @@ public sealed interface WatchTarget {
     }
 
     /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
-    public OrderQuery.ListKitchenOrders query(Viewer viewer, String cursor, long nowMillis, int level) {
+    public OrderQuery.ListKitchenOrders query(
+        Viewer viewer, String cursor, long nowMillis, int level) {
       boolean isOpenOnly = status != KitchenFilter.ALL;
       if (level < FeatureLevel.ABOVE_FIRST) {
         return new OrderQuery.ListKitchenOrders(restaurantId, viewer, isOpenOnly, limit, cursor);
@@ -99,7 +104,8 @@ public sealed interface WatchTarget {
    * @param rights as in {@link Viewer}
    */
   @JsonTypeName("claimed")
-  record ClaimedDeliveries(String courier, int limit, AccountPermissions rights) implements WatchTarget {
+  record ClaimedDeliveries(String courier, int limit, AccountPermissions rights)
+      implements WatchTarget {
     @Override
     public OrderView view() {
       return OrderView.COURIER;

@@ -1,2 +1,5 @@
-/** Describes what event streams can watch, and the query that reads many watched things from one state. */
+/**
+ * Describes what event streams can watch, and the query that reads many watched things from one
+ * state.
+ */
 package grapevine.ordering.watch;

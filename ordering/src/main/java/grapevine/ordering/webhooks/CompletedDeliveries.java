@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A stored fact: the events of one order that were delivered to one webhook on the first attempt. These deliveries have no {@link Action} of their own, unless they are resent. Then that action takes precedence.
+ * A stored fact: the events of one order that were delivered to one webhook on the first attempt.
+ * These deliveries have no {@link Action} of their own, unless they are resent. Then that action
+ * takes precedence.
  *
  * @param audience the webhook's id. The row is indexed under it, as the webhook's actions are
  */

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The types of events that a webhook can receive. Receivers and stored facts use the names, so they must never change. */
+/**
+ * The types of events that a webhook can receive. Receivers and stored facts use the names, so they
+ * must never change.
+ */
 public enum EventType {
   PLACED("order.placed"),
   ACCEPTED("order.accepted"),

@@ -10,7 +10,10 @@ import grapevine.ordering.outbox.Task;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Forced update: queues a delivery of each of these events to each webhook that subscribes to it. Events that were already announced are skipped, so any member may propose this update. */
+/**
+ * Forced update: queues a delivery of each of these events to each webhook that subscribes to it.
+ * Events that were already announced are skipped, so any member may propose this update.
+ */
 public record QueueWebhookEvents(
     String orderId, String restaurantId, List<WebhookEvent> events, long atMillis)
     implements ForcedOperation {

@@ -7,7 +7,10 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
 import java.util.Optional;
 
-/** Forced update: resends a webhook delivery immediately and with the same id, if the webhook is enabled. */
+/**
+ * Forced update: resends a webhook delivery immediately and with the same id, if the webhook is
+ * enabled.
+ */
 public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
     implements ForcedOperation {
   public ResendDelivery {

@@ -7,7 +7,8 @@ import grapevine.ordering.ForcedState;
 import java.util.List;
 
 /**
- * Forced update: sets the addresses that the cluster may call although they are private or use plain HTTP. The allowlist is not part of the settings, because everybody can read those.
+ * Forced update: sets the addresses that the cluster may call although they are private or use
+ * plain HTTP. The allowlist is not part of the settings, because everybody can read those.
  *
  * @param addresses each a host and a port, such as {@code till.lan:8080}
  */

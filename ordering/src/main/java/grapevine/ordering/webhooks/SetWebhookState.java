@@ -7,7 +7,10 @@ import grapevine.ordering.ForcedState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Forced update: enables, disables or removes a webhook. A webhook that a restaurant's previous owner registered can only be removed, because that owner knows its secret. */
+/**
+ * Forced update: enables, disables or removes a webhook. A webhook that a restaurant's previous
+ * owner registered can only be removed, because that owner knows its secret.
+ */
 public record SetWebhookState(String id, Webhook.State to) implements ForcedOperation {
   public SetWebhookState {
     Bounds.required("id", id, Bounds.ID_CHARS);

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.WorkListFact;
 import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListFact;
 import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
- * A stored fact: a URL that receives order events. Its signing secret is derived from its id, and is not stored.
+ * A stored fact: a URL that receives order events. Its signing secret is derived from its id, and
+ * is not stored.
  *
  * @param restaurantId null if it is for all restaurants
  * @param owner who owned the restaurant when it was registered; null if nobody did
@@ -37,7 +38,10 @@ public record Webhook(
 
   public static final int URL_CHARS_MAX = 500;
 
-  /** Whether a webhook is enabled. A change of owner or cluster key is not stored here; readers detect it. */
+  /**
+   * Whether a webhook is enabled. A change of owner or cluster key is not stored here; readers
+   * detect it.
+   */
   public enum State {
     ON("The webhook is on."),
     OFF("The webhook is off. Switch it on first."),

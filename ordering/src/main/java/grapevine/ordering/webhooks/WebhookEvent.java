@@ -31,7 +31,8 @@ public record WebhookEvent(long mark, EventType type, long atMillis) {
   /**
    * Its delivery to one webhook. The task's id is what the receiver gets as {@code webhook-id}.
    * From feature level 7 on, the ids of one order and webhook begin alike, so that an id leads to
-   * its {@link CompletedDeliveries}. An event keeps its id, because it is announced at only one level.
+   * its {@link CompletedDeliveries}. An event keeps its id, because it is announced at only one
+   * level.
    *
    * @param orderId empty for a test
    */

@@ -13,7 +13,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The stored facts about webhooks, and their keys. They are stored on disk, so they must never change.
+ * The stored facts about webhooks, and their keys. They are stored on disk, so they must never
+ * change.
  *
  * @param facts those of a decision, or of a committed state
  */

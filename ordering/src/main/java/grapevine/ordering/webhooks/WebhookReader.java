@@ -2,11 +2,11 @@ package grapevine.ordering.webhooks;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.Comparator;

@@ -1,2 +1,5 @@
-/** Webhooks for tills and delivery fleets: their registration, and the events that each one receives. */
+/**
+ * Webhooks for tills and delivery fleets: their registration, and the events that each one
+ * receives.
+ */
 package grapevine.ordering.webhooks;

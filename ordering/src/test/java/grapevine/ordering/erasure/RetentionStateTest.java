@@ -35,7 +35,8 @@ class RetentionStateTest {
     "2032-02-29T00:00:00Z, 120, 2022-02-28T00:00:00Z"
   })
   void months_are_those_of_the_calendar(String now, int months, String before) {
-    assertThat(RetentionState.dueAt(millis(now), months)).isEqualTo(ErasureScope.before(millis(before)));
+    assertThat(RetentionState.dueAt(millis(now), months))
+        .isEqualTo(ErasureScope.before(millis(before)));
   }
 
   @Test
@@ -259,7 +260,8 @@ class RetentionStateTest {
     assertThat(first.takeNewAges()).isEmpty();
     members.finished("Cy", "g-cy", OLD);
 
-    ErasureBatch remains = second.next(ErasureScope.before(OLD + 1), members.committed(), members.nowMillis);
+    ErasureBatch remains =
+        second.next(ErasureScope.before(OLD + 1), members.committed(), members.nowMillis);
 
     assertThat(remains.toStep("e", 1).orElseThrow().rows()).hasSize(2);
   }

@@ -34,9 +34,11 @@ class CommandAuthorizationTest {
     for (OrderTransition move : OrderTransition.values()) {
       for (OrderStatus from : OrderStatus.values()) {
         for (FulfilmentType service : FulfilmentType.values()) {
-          OrderTransition.Verdict verdict = OrderTransition.judge(from, service, move.command(), move.actor());
+          OrderTransition.Verdict verdict =
+              OrderTransition.judge(from, service, move.command(), move.actor());
           assertThat(
-                  CommandAuthorization.of(from, service, move.command(), List.of(move.actor())).verdict())
+                  CommandAuthorization.of(from, service, move.command(), List.of(move.actor()))
+                      .verdict())
               .isEqualTo(verdict);
         }
       }
@@ -46,7 +48,9 @@ class CommandAuthorizationTest {
   @Test
   void who_has_no_part_may_do_nothing() {
     for (OrderCommandKind kind : OrderCommandKind.values()) {
-      assertThat(CommandAuthorization.of(OrderStatus.PLACED, FulfilmentType.DELIVERY, kind, List.of()).verdict())
+      assertThat(
+              CommandAuthorization.of(OrderStatus.PLACED, FulfilmentType.DELIVERY, kind, List.of())
+                  .verdict())
           .isEqualTo(NOT_ALLOWED);
     }
   }
@@ -91,7 +95,8 @@ class CommandAuthorizationTest {
   }
 
   private static OrderTransition.Verdict delayed(OrderStatus from, List<Actor> actors) {
-    return CommandAuthorization.of(from, FulfilmentType.DELIVERY, OrderCommandKind.DELAY, actors).verdict();
+    return CommandAuthorization.of(from, FulfilmentType.DELIVERY, OrderCommandKind.DELAY, actors)
+        .verdict();
   }
 
   private static CommandAuthorization cancelled(OrderStatus from) {

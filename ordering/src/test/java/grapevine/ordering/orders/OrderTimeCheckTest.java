@@ -2,11 +2,11 @@ package grapevine.ordering.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.Restaurant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -91,7 +91,8 @@ class OrderTimeCheckTest {
   private static Quote quote(String wantedAt, SlotCapacity quarters) {
     BasketLine line = new BasketLine("pilau-rice", 1, List.of());
     QuoteRequest request =
-        new QuoteRequest(CLOSED_EARLY, FulfilmentType.COLLECTION, null, List.of(line), null, 0, wantedAt);
+        new QuoteRequest(
+            CLOSED_EARLY, FulfilmentType.COLLECTION, null, List.of(line), null, 0, wantedAt);
     return new Pricing(Catalogue.load())
         .quote(
             Catalogue.load().restaurant(CLOSED_EARLY).orElseThrow(),

@@ -151,7 +151,8 @@ class OrderTransitionTest {
     assertThat(OrderCommandKind.ofWord("CANCEL")).isEmpty();
   }
 
-  private static OrderTransition.Verdict judge(OrderStatus from, OrderCommandKind command, Actor actor) {
+  private static OrderTransition.Verdict judge(
+      OrderStatus from, OrderCommandKind command, Actor actor) {
     return OrderTransition.judge(from, FulfilmentType.DELIVERY, command, actor);
   }
 }

@@ -2,14 +2,14 @@ package grapevine.ordering.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodeLocator;
-import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
@@ -46,7 +46,9 @@ class PricingTest {
   void choices_add_to_the_price_of_each_portion() {
     BasketLine pizza = line("margherita", 3, "extra-toppings-pepperoni", "size-12-inch");
     Quote quote =
-        quote(new QuoteRequest("dh1-3le-pizza", FulfilmentType.COLLECTION, null, List.of(pizza), null, 0));
+        quote(
+            new QuoteRequest(
+                "dh1-3le-pizza", FulfilmentType.COLLECTION, null, List.of(pizza), null, 0));
     assertThat(quote.lines().get(0).unitPricePence()).isEqualTo(850 + 300 + 150);
     assertThat(quote.totalPence()).isEqualTo(3 * 1300);
     assertThat(quote.lines().get(0).choices()).containsExactly("12 inch", "Pepperoni");
@@ -233,7 +235,8 @@ class PricingTest {
                     new PostcodeLocator(Catalogue.load())
                         .find(postcode, Optional.empty(), atMillis, OpenDataMode.OFFLINE)
                         .place());
-    return pricing.quote(restaurant(request.restaurantId()), request, place, BasketLimits.NONE, atMillis);
+    return pricing.quote(
+        restaurant(request.restaurantId()), request, place, BasketLimits.NONE, atMillis);
   }
 
   private static Restaurant restaurant(String id) {
@@ -246,7 +249,8 @@ class PricingTest {
 
   private static QuoteRequest delivery(
       String postcode, String voucher, long tip, BasketLine... lines) {
-    return new QuoteRequest(INDIAN, FulfilmentType.DELIVERY, postcode, List.of(lines), voucher, tip);
+    return new QuoteRequest(
+        INDIAN, FulfilmentType.DELIVERY, postcode, List.of(lines), voucher, tip);
   }
 
   private static QuoteRequest collection(BasketLine... lines) {

@@ -12,25 +12,25 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.answer.QueryEngine;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.CatalogueQueries;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.restaurants.StockFacts;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowsOnDisk;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherFacts;
@@ -114,7 +114,9 @@ class ReservationTest {
   @Test
   void portions_that_the_kitchen_took_off_do_not_come_back() throws Exception {
     String order = first();
-    make(new RemoveOrderItems(order, List.of(new RemoveOrderItems.RemainingQuantity(0, 1)), null, 2));
+    make(
+        new RemoveOrderItems(
+            order, List.of(new RemoveOrderItems.RemainingQuantity(0, 1)), null, 2));
     move(order, CUSTOMER_CANCELS);
     adjustAll();
     assertThat(counts()).isEqualTo("1 pies left, 0 uses, 0 places");
@@ -325,8 +327,7 @@ class ReservationTest {
   private Order read(String order) throws Exception {
     Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(order, "c")));
     QueryEngine answering =
-        new QueryEngine(
-            ME, CatalogueQueries.builtIn(), new QueryCaches(), OpenDataMode.OFFLINE);
+        new QueryEngine(ME, CatalogueQueries.builtIn(), new QueryCaches(), OpenDataMode.OFFLINE);
     return ((OrderQuery.FoundOrder)
             Json.read(answering.answer(query, committed()).answer().bytes(), Answer.class))
         .order();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.IndexKeys;
-import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.SyncPaymentWithOrder;
-import grapevine.ordering.payments.Payment;
-import grapevine.ordering.state.Fact;
 import grapevine.ordering.IndexEntry;
-import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.List;
@@ -45,7 +45,8 @@ class ActionRulesTest {
     take(0, "rm1");
     take(1, "rm2");
     Checkout checkout = new Checkout(ORDER, "", 900, "Soup", "https://shop.invalid/", 99, 0);
-    Attempt found = Attempt.done(null).finding(new SyncPaymentWithOrder("r", checkout, null, 0, null, 20));
+    Attempt found =
+        Attempt.done(null).finding(new SyncPaymentWithOrder("r", checkout, null, 0, null, 20));
 
     assertThat(end(1, found)).isEqualTo(ForcedResult.SUPERSEDED);
     assertThat(facts.action("a").state()).isEqualTo(Action.State.TAKEN);

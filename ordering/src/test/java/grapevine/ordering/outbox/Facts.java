@@ -1,9 +1,9 @@
 package grapevine.ordering.outbox;
 
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.answer.RowsInMemory;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;

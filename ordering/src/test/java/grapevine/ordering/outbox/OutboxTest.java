@@ -1,19 +1,19 @@
 package grapevine.ordering.outbox;
 
-import grapevine.ordering.ForcedFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.Operation;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
-import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -428,7 +428,8 @@ class OutboxTest {
 
   @Test
   void the_newest_entries_of_each_cause_are_read_first() {
-    List<WorkListEntry> entries = new ArrayList<>(List.of(new WorkListEntry(1, ListCursor.endOf(0), 0, null)));
+    List<WorkListEntry> entries =
+        new ArrayList<>(List.of(new WorkListEntry(1, ListCursor.endOf(0), 0, null)));
     for (int i = 0; i <= WorkSelector.OF_CAUSE_MAX; i++) {
       entries.add(new WorkListEntry(2, ListCursor.endOf(i), 0, null));
     }
@@ -479,7 +480,8 @@ class OutboxTest {
     ActionPerformer wordy = (any, states, atMillis) -> Attempt.done("x".repeat(Batch.BYTES_MAX));
 
     for (ActionPerformer performer : List.of(throwing, wordy)) {
-      assertThat(new ActionPerformers(Map.of(Task.Kind.WEBHOOK, performer)).perform(action, null, now))
+      assertThat(
+              new ActionPerformers(Map.of(Task.Kind.WEBHOOK, performer)).perform(action, null, now))
           .isEqualTo(
               Attempt.failed(
                   "The try has failed inside the cluster. See the log of rm1.", now + 8_000));

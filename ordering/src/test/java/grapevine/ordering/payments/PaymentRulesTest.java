@@ -9,9 +9,9 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.payments.Refund.State;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
+import grapevine.ordering.payments.Refund.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +166,8 @@ class PaymentRulesTest {
   void from_level_seven_a_refund_of_cash_does_not_lessen_what_goes_back_to_the_card(int level) {
     new RaiseFeatureLevel(level).decide(state);
     take();
-    rules.follow(new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+    rules.follow(
+        new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
     rules.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000);
 
     tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
@@ -205,7 +206,9 @@ class PaymentRulesTest {
     String action = Action.key(book().task().id());
     List<Runnable> decisions =
         List.of(
-            () -> follow(1900L), () -> refund("a", 1), () -> rules.ask(new RefreshPayment(ORDER, 1)));
+            () -> follow(1900L),
+            () -> refund("a", 1),
+            () -> rules.ask(new RefreshPayment(ORDER, 1)));
     for (Runnable decision : decisions) {
       facts.remove(action);
       decision.run();

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
 import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
 import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;

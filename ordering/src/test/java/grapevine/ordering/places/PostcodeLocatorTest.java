@@ -1,10 +1,10 @@
 package grapevine.ordering.places;
 
-import grapevine.ordering.Position;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.restaurants.Catalogue;
+import grapevine.ordering.Position;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.restaurants.Catalogue;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,13 +1,13 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.places.PostcodeLocator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
+import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.PostcodeLocator;
+import grapevine.ordering.restaurants.CatalogueQueries.ListMetadata;
 import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.Lexicon;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package grapevine.ordering.restaurants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.places.Place;
 import grapevine.ordering.Position;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Postcode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

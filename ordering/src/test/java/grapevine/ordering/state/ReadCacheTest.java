@@ -1,12 +1,12 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.execution.WorkListUpdater;
-import grapevine.ordering.OperationKind;
-import grapevine.ordering.IndexEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.execution.WorkListUpdater;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;

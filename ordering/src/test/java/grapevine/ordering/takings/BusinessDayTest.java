@@ -1,8 +1,8 @@
 package grapevine.ordering.takings;
 
-import grapevine.ordering.BusinessDay;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.ordering.BusinessDay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -2,8 +2,8 @@ package grapevine.ordering.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.restaurants.Catalogue;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Catalogue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Injects faults into the links between replica managers: it drops or delays messages as
- * instructed. The replication protocol must tolerate these faults anyway, because links may lose, delay and reorder
- * messages. Thread-safe.
+ * instructed. The replication protocol must tolerate these faults anyway, because links may lose,
+ * delay and reorder messages. Thread-safe.
  */
 public final class Chaos {
   /** How many delayed deliveries may wait at once. Further ones are dropped. */
@@ -100,7 +100,8 @@ public final class Chaos {
     }
   }
 
-  private static List<LinkMessage> left(InjectedFaults now, String peer, List<LinkMessage> messages) {
+  private static List<LinkMessage> left(
+      InjectedFaults now, String peer, List<LinkMessage> messages) {
     if (now.cut().contains(peer)) {
       return List.of();
     }

@@ -1,2 +1,5 @@
-/** Fault injection for teaching and for tests. It is available only in a process that was started with --chaos. */
+/**
+ * Fault injection for teaching and for tests. It is available only in a process that was started
+ * with --chaos.
+ */
 package grapevine.replica.chaos;

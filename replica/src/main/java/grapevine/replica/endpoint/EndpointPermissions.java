@@ -19,9 +19,9 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Decides which callers may use which paths on the replica manager's port. Processes present a certificate, and may do
- * only what their role needs. The cluster's credential proves that its owner has the cluster key:
- * operators send it, and so do processes of older releases.
+ * Decides which callers may use which paths on the replica manager's port. Processes present a
+ * certificate, and may do only what their role needs. The cluster's credential proves that its
+ * owner has the cluster key: operators send it, and so do processes of older releases.
  */
 public record EndpointPermissions(ClusterKey key, ClusterTls tls) {
   private static final Set<String> OF_EVERYBODY = Set.of("/healthz", CertificateIssuer.PATH);

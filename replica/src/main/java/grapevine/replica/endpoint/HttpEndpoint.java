@@ -28,7 +28,8 @@ import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 
 /**
  * Serves the replica manager's port: links, status pages and the operator's instructions. {@link
- * EndpointPermissions} authorizes each request. A link that is not allowed is refused before the connection is upgraded to a WebSocket.
+ * EndpointPermissions} authorizes each request. A link that is not allowed is refused before the
+ * connection is upgraded to a WebSocket.
  */
 public record HttpEndpoint(
     EndpointPermissions rights,
@@ -96,8 +97,7 @@ public record HttpEndpoint(
       }
       refusal.get().write(exchange.response(), exchange.callback());
     } else if (method == null) {
-      exchange.refuse(
-          404, "NOT_FOUND", "unknown path; see /status, /metrics and /healthz");
+      exchange.refuse(404, "NOT_FOUND", "unknown path; see /status, /metrics and /healthz");
     } else if (!method.equals(request.getMethod())) {
       exchange.header(HttpHeader.ALLOW, method);
       exchange.refuse(405, "METHOD_NOT_ALLOWED", "use " + method);
@@ -157,7 +157,8 @@ public record HttpEndpoint(
     if (found.isPresent()) {
       exchange.give("application/octet-stream", found.get());
     } else {
-      exchange.refuse(404, "OPERATION_UNKNOWN", "this replica manager has not executed that operation");
+      exchange.refuse(
+          404, "OPERATION_UNKNOWN", "this replica manager has not executed that operation");
     }
   }
 
@@ -166,7 +167,8 @@ public record HttpEndpoint(
         .get()
         .ifPresentOrElse(
             text -> exchange.give("text/plain", text),
-            () -> exchange.refuse(503, "NOT_READY", "the erasure list is still loading: try again"));
+            () ->
+                exchange.refuse(503, "NOT_READY", "the erasure list is still loading: try again"));
   }
 
   private void link(HttpExchange exchange) {

@@ -1,7 +1,7 @@
 package grapevine.replica.endpoint;
 
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.replica.process.Problem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +12,10 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** One HTTP request, and the methods that send its single response. Any thread may send the response. */
+/**
+ * One HTTP request, and the methods that send its single response. Any thread may send the
+ * response.
+ */
 record HttpExchange(Request request, Response response, Callback callback) {
   private static final int BODY_BYTES_MAX = 64 << 10;
 
@@ -27,7 +30,8 @@ record HttpExchange(Request request, Response response, Callback callback) {
     }
     byte[] body = Content.Source.asInputStream(request).readNBytes(BODY_BYTES_MAX + 1);
     if (body.length > BODY_BYTES_MAX) {
-      refuse(413, "BODY_TOO_LARGE", "the request body can have at most " + BODY_BYTES_MAX + " bytes");
+      refuse(
+          413, "BODY_TOO_LARGE", "the request body can have at most " + BODY_BYTES_MAX + " bytes");
       return;
     }
     try {

@@ -5,7 +5,8 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.common.tls.ProcessIdentity.Role;
 
 /**
- * Decides which messages a process may send on an encrypted link. The sender that a message names must match the process in the link's certificate.
+ * Decides which messages a process may send on an encrypted link. The sender that a message names
+ * must match the process in the link's certificate.
  */
 final class LinkPermissions {
   private LinkPermissions() {}

@@ -4,8 +4,8 @@ import grapevine.common.Json;
 import grapevine.protocol.CallId;
 import grapevine.replica.chaos.Chaos;
 import grapevine.replica.chaos.InjectedFaults;
-import grapevine.replica.loop.UpdateProgressPage;
 import grapevine.replica.loop.CallTracer;
+import grapevine.replica.loop.UpdateProgressPage;
 import grapevine.replica.repair.OperationRepairSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpHeader;
 
 /**
- * Serves the front ends' live view: it reports the progress of an update and the most recent protocol steps, and accepts instructions to inject faults.
+ * Serves the front ends' live view: it reports the progress of an update and the most recent
+ * protocol steps, and accepts instructions to inject faults.
  */
 public record LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
   public static final String CALLS = "/internal/calls/";

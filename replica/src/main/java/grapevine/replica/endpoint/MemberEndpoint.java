@@ -32,7 +32,8 @@ public record MemberEndpoint(MemberAdmin admin) {
   /**
    * @param caller whom the caller's certificate names
    */
-  void serve(String path, Optional<ProcessIdentity> caller, HttpExchange exchange) throws IOException {
+  void serve(String path, Optional<ProcessIdentity> caller, HttpExchange exchange)
+      throws IOException {
     MemberAdmin.Responder answer = new HttpResponder(exchange);
     switch (path) {
       case MemberClient.JOIN ->
@@ -51,12 +52,14 @@ public record MemberEndpoint(MemberAdmin admin) {
     MemberId member;
     try {
       if (asked.name == null || !ReplicaConfiguration.NAME.matcher(asked.name).matches()) {
-        throw new IllegalArgumentException("the name must have 1 to 32 letters, digits, '-' and '_'");
+        throw new IllegalArgumentException(
+            "the name must have 1 to 32 letters, digits, '-' and '_'");
       }
       member = new MemberId(asked.name, Long.parseUnsignedLong(asked.incarnation, 16));
       HostPort address = HostPort.parse(String.valueOf(asked.address));
       if (!member.isKnown() || address.port() == 0 || PeerAddresses.isWildcard(address)) {
-        throw new IllegalArgumentException("the incarnation must be valid, and other members must be able to reach the address");
+        throw new IllegalArgumentException(
+            "the incarnation must be valid, and other members must be able to reach the address");
       }
     } catch (IllegalArgumentException e) {
       answer.refuse(

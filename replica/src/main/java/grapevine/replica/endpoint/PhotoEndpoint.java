@@ -18,7 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /internal/photos/HASH}: PUT stores a photo, and GET reads it. A GET without a hash lists the photos. Jetty's threads also read the links, so they never block on a photo transfer or on the disk.
+ * {@code /internal/photos/HASH}: PUT stores a photo, and GET reads it. A GET without a hash lists
+ * the photos. Jetty's threads also read the links, so they never block on a photo transfer or on
+ * the disk.
  */
 public final class PhotoEndpoint {
   private static final Logger LOG = LoggerFactory.getLogger(PhotoEndpoint.class);
@@ -73,7 +75,8 @@ public final class PhotoEndpoint {
     }
   }
 
-  private static void admit(BoundedExecutor lane, HttpExchange exchange, Consumer<HttpExchange> then) {
+  private static void admit(
+      BoundedExecutor lane, HttpExchange exchange, Consumer<HttpExchange> then) {
     if (lane.places.tryAcquire()) {
       exchange.request().addIdleTimeoutListener(silence -> false);
       then.accept(exchange.afterwards(lane.places::release));
@@ -100,7 +103,9 @@ public final class PhotoEndpoint {
         .read(hash)
         .ifPresentOrElse(
             blob -> exchange.give("application/octet-stream", blob),
-            () -> exchange.refuse(404, "PHOTO_UNKNOWN", "this member has no intact copy of the photo"));
+            () ->
+                exchange.refuse(
+                    404, "PHOTO_UNKNOWN", "this member has no intact copy of the photo"));
   }
 
   private void receive(String hash, HttpExchange exchange) {
@@ -120,7 +125,8 @@ public final class PhotoEndpoint {
     }
     switch (photos.store(hash, blob)) {
       case STORED -> exchange.give(new PhotoBlob.UploadReceipt(name, memberCount.getAsInt()));
-      case NO_ROOM -> exchange.refuse(507, "DISK_FULL", "the remaining disk space is reserved for orders");
+      case NO_ROOM ->
+          exchange.refuse(507, "DISK_FULL", "the remaining disk space is reserved for orders");
       case LEAVING -> exchange.refuse(503, "LEAVING", "this member is leaving the cluster");
     }
   }

@@ -6,9 +6,9 @@ import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.replica.forced.ForcedLogLifecycle;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.QueryReaders;
@@ -19,7 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * Reports the current state of a replica manager when its metrics are scraped. The values are read
- * from where they are kept anyway, so they cost nothing between scrapes. Values from the protocol core are at most about 50 ms old.
+ * from where they are kept anyway, so they cost nothing between scrapes. Values from the protocol
+ * core are at most about 50 ms old.
  */
 public record ReplicaGauges(ProcessMetrics metrics) {
   public void core(PublishedCoreState view) {
@@ -65,7 +66,10 @@ public record ReplicaGauges(ProcessMetrics metrics) {
   }
 
   public void links(
-      ReportedStatus reported, IncomingLinks connections, PeerLinks peers, PublishedCoreState view) {
+      ReportedStatus reported,
+      IncomingLinks connections,
+      PeerLinks peers,
+      PublishedCoreState view) {
     metrics.gauge(
         "grapevine.status",
         "what front ends are told: 0 ACTIVE, 1 OVERLOADED, 2 OFFLINE",

@@ -36,7 +36,10 @@ public final class SnapshotEndpoint {
   void serve(HttpExchange exchange) {
     if (!places.tryAcquire()) {
       exchange.header(HttpHeader.RETRY_AFTER, 5);
-      exchange.refuse(503, "TOO_MANY_SNAPSHOTS", "too many snapshot downloads are in progress: try again later");
+      exchange.refuse(
+          503,
+          "TOO_MANY_SNAPSHOTS",
+          "too many snapshot downloads are in progress: try again later");
       return;
     }
     Request request = exchange.request();

@@ -3,15 +3,15 @@ package grapevine.replica.endpoint;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
 import grapevine.protocol.ReplicaStatus;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.DiskSpaceMonitor;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.loop.QueryReaders;
 import grapevine.replica.process.ReplicaConfiguration;
-import grapevine.replica.status.ReportedStatus;
 import grapevine.replica.status.OverloadDetector;
+import grapevine.replica.status.ReportedStatus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -19,8 +19,9 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * Measures the replica manager's status and sends it to every connected front end: immediately when it changes, otherwise
- * every 200 ms. Has its own thread, so that a disk that hangs shows as OVERLOADED.
+ * Measures the replica manager's status and sends it to every connected front end: immediately when
+ * it changes, otherwise every 200 ms. Has its own thread, so that a disk that hangs shows as
+ * OVERLOADED.
  */
 public final class StatusBroadcast {
   public static final Duration PAUSE = Duration.ofMillis(200);

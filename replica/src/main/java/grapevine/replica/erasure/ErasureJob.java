@@ -5,13 +5,13 @@ import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.database.RowAgesFile;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.ErasureRowFinder;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The background job that runs this replica manager's {@link Eraser} state machine and carries out the actions that it returns. */
+/**
+ * The background job that runs this replica manager's {@link Eraser} state machine and carries out
+ * the actions that it returns.
+ */
 public final class ErasureJob {
   /** Commits wake the job. It looks by itself only for the time of day, and for missed changes. */
   private static final Duration PAUSE_IDLE = Duration.ofSeconds(5);

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the erasure lists that a restore must apply, both those named on the command line and those next to the backup, and merges them. */
+/**
+ * Finds the erasure lists that a restore must apply, both those named on the command line and those
+ * next to the backup, and merges them.
+ */
 public final class ErasureListFinder {
   private final Optional<String> clusterId;
   private final Set<Path> seen = new TreeSet<>();
@@ -41,7 +44,8 @@ public final class ErasureListFinder {
     try {
       text = ErasureListFormat.read(file);
     } catch (IOException e) {
-      throw new IllegalArgumentException(cause(file, e) + ": pass a different file to --erasures", e);
+      throw new IllegalArgumentException(
+          cause(file, e) + ": pass a different file to --erasures", e);
     }
     if (text.damage().isPresent()) {
       throw new IllegalArgumentException(
@@ -103,7 +107,9 @@ public final class ErasureListFinder {
       ErasureListFormat text = ErasureListFormat.read(file);
       // The retention of another cluster would erase orders that this one has to keep.
       if (isOfAnother(text)) {
-        warnings.add(whose(file, text) + ". It is not used; pass it to --erasures if it applies to this cluster.");
+        warnings.add(
+            whose(file, text)
+                + ". It is not used; pass it to --erasures if it applies to this cluster.");
         return;
       }
       clusters.add(text.clusterId());
@@ -131,7 +137,10 @@ public final class ErasureListFinder {
   }
 
   private static String whose(Path file, ErasureListFormat text) {
-    return file + " belongs to cluster " + text.clusterId() + ", but --cluster-key belongs to a different cluster";
+    return file
+        + " belongs to cluster "
+        + text.clusterId()
+        + ", but --cluster-key belongs to a different cluster";
   }
 
   private static String cause(Path file, IOException e) {

@@ -9,7 +9,10 @@ import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
 import java.util.List;
 
-/** Reports metrics about the unfinished erasures of personal data that this member knows of. Thread-safe. */
+/**
+ * Reports metrics about the unfinished erasures of personal data that this member knows of.
+ * Thread-safe.
+ */
 public final class ErasureMetrics {
   private static final int COUNTED_MAX = 1_000;
   private static final ListRange OLDEST_FIRST =

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The job that removes erased personal data from this member's files (R29): the forced log, the
- * database and its copies. A purge can take minutes, so it runs separately from the {@link ErasureJob}. A purge
- * that a crash has interrupted is not confirmed, and the next start repeats it.
+ * database and its copies. A purge can take minutes, so it runs separately from the {@link
+ * ErasureJob}. A purge that a crash has interrupted is not confirmed, and the next start repeats
+ * it.
  */
 public final class PurgeJob {
   private static final Duration PAUSE_IDLE = Duration.ofDays(1);
@@ -142,12 +143,14 @@ public final class PurgeJob {
     if (!retired.isEmpty()) {
       return Optional.of(
           retired.get(0)
-              + " holds updates that have not been resubmitted yet. If they cannot be " + "resubmitted, delete that directory");
+              + " holds updates that have not been resubmitted yet. If they cannot be "
+              + "resubmitted, delete that directory");
     }
     return forced.forget(begun.forcedIndex())
         ? Optional.empty()
         : Optional.of(
-            "the forced log can delete its entries only when every member has them. Start" + " or retire the members that are down");
+            "the forced log can delete its entries only when every member has them. Start"
+                + " or retire the members that are down");
   }
 
   private void purgeDatabase() throws InterruptedException, ExecutionException {
@@ -160,7 +163,8 @@ public final class PurgeJob {
         return;
       } catch (TimeoutException e) {
         sayWait(
-            "the database can be purged only when every member has this member's records." + " If the file must be rewritten, a few gigabytes take minutes");
+            "the database can be purged only when every member has this member's records."
+                + " If the file must be rewritten, a few gigabytes take minutes");
       }
     }
   }
@@ -180,7 +184,8 @@ public final class PurgeJob {
   private void sayFailure(Throwable e) {
     if (DiskFullCheck.isMissingFor(e)) {
       LOG.error(
-          "an erasure is waiting for disk space in {}, and continues automatically when" + " space is free: {}",
+          "an erasure is waiting for disk space in {}, and continues automatically when"
+              + " space is free: {}",
           data,
           e.getMessage());
     } else {

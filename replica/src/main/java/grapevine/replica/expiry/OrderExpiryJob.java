@@ -5,9 +5,9 @@ import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Update;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.replica.input.PublishedCoreState;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Expires orders that no restaurant has answered in time. It reads the committed orders, and
- * submits updates like any other caller. This job does not retry a refused update: another replica manager submits the update after the grace period, or this one does after a restart.
+ * submits updates like any other caller. This job does not retry a refused update: another replica
+ * manager submits the update after the grace period, or this one does after a restart.
  */
 public final class OrderExpiryJob {
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -79,7 +80,9 @@ public final class OrderExpiryJob {
   private boolean isAnyDueSoon() {
     long now = clock.millis();
     long until = now - UnansweredOrders.ANSWER_MILLIS_MAX + IDLE_PAUSE.toMillis();
-    return !orders.due(ListCursor.endOf(now - OrderExpiryScan.LOOK_BACK_MILLIS), until, 1).isEmpty();
+    return !orders
+        .due(ListCursor.endOf(now - OrderExpiryScan.LOOK_BACK_MILLIS), until, 1)
+        .isEmpty();
   }
 
   private void scan() {

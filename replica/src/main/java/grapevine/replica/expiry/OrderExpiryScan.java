@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds orders that nobody has answered in time, and makes the updates that expire them. The call
  * id and the time in an update are derived from the order, so the same update from several replica
- * managers counts only once. Normally one replica manager, chosen by a hash, submits the update. The other replica managers submit it only after a grace period of one minute.
+ * managers counts only once. Normally one replica manager, chosen by a hash, submits the update.
+ * The other replica managers submit it only after a grace period of one minute.
  */
 public final class OrderExpiryScan {
   public static final long GRACE_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -33,7 +34,8 @@ public final class OrderExpiryScan {
 
   static final int ROWS_AT_ONCE = 500;
 
-  private static final RendezvousRanking TURNS = new RendezvousRanking("grapevine/expiry/1", GRACE_MILLIS);
+  private static final RendezvousRanking TURNS =
+      new RendezvousRanking("grapevine/expiry/1", GRACE_MILLIS);
 
   private static final Logger LOG = LoggerFactory.getLogger(OrderExpiryScan.class);
 
@@ -91,7 +93,10 @@ public final class OrderExpiryScan {
       return orders.find(placed.order());
     } catch (DamagedRecordException e) {
       // The scrubber repairs the row. Meanwhile, another replica manager expires the order.
-      LOG.warn("cannot read order {}, so this member will not expire it: {}", placed.orderId(), e.toString());
+      LOG.warn(
+          "cannot read order {}, so this member will not expire it: {}",
+          placed.orderId(),
+          e.toString());
       return Optional.empty();
     }
   }

@@ -3,7 +3,9 @@ package grapevine.replica.forced;
 import java.io.IOException;
 
 /**
- * Thrown when this member can no longer read its Raft votes, or log entries that it has acknowledged but not executed. If the member kept voting without that data, committed commands could be lost. So the member must never vote again, and can only rejoin as a new member (R17).
+ * Thrown when this member can no longer read its Raft votes, or log entries that it has
+ * acknowledged but not executed. If the member kept voting without that data, committed commands
+ * could be lost. So the member must never vote again, and can only rejoin as a new member (R17).
  */
 public final class DamagedLogException extends IOException {
   private static final long serialVersionUID = 1;

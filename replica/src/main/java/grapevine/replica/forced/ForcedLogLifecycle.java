@@ -34,9 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes this process's forced log. The log opens in the background as soon as this member may take part:
- * a founder when it has met all other founders, any other member when the member list includes it. Until then, proposals are dropped and the core sees no majority. Thread-safe. Methods that
- * the event loop calls never block.
+ * Opens and closes this process's forced log. The log opens in the background as soon as this
+ * member may take part: a founder when it has met all other founders, any other member when the
+ * member list includes it. Until then, proposals are dropped and the core sees no majority.
+ * Thread-safe. Methods that the event loop calls never block.
  */
 public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseable {
   private static final String DIRECTORY = "forced";
@@ -192,7 +193,8 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
   private String renewal() {
     String other =
         peers.targets().values().stream().findFirst().map(HostPort::toString).orElse("HOST:PORT");
-    return "Retire this member, then start it as usual; it rejoins as a new member and " + "keeps its data: ./grapevine cluster retire "
+    return "Retire this member, then start it as usual; it rejoins as a new member and "
+        + "keeps its data: ./grapevine cluster retire "
         + me.name()
         + " --url http://"
         + other
@@ -296,7 +298,8 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
   public void behind(long index) {
     fail(
         ExitCode.SNAPSHOT_NEEDED,
-        "the other members have discarded forced updates that this disk lacks: " + "restart to fetch a snapshot",
+        "the other members have discarded forced updates that this disk lacks: "
+            + "restart to fetch a snapshot",
         null);
   }
 
@@ -311,7 +314,8 @@ public final class ForcedLogLifecycle implements ForcedLog.Listener, AutoCloseab
         if (!isClosed && !isWaitingForRoom) {
           isWaitingForRoom = true;
           LOG.error(
-              "no disk space left for the log of forced updates: forced updates are paused " + "until space is free ({})",
+              "no disk space left for the log of forced updates: forced updates are paused "
+                  + "until space is free ({})",
               cause.getMessage());
           majority(false);
           opener.execute(this::openAgain);

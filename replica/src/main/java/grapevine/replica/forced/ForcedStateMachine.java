@@ -27,7 +27,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * The state machine that Apache Ratis applies the forced log to. It forwards every committed command and stores nothing. Its Raft snapshot is only a marker (R25) that points to the last command whose result is in the database.
+ * The state machine that Apache Ratis applies the forced log to. It forwards every committed
+ * command and stores nothing. Its Raft snapshot is only a marker (R25) that points to the last
+ * command whose result is in the database.
  */
 final class ForcedStateMachine extends BaseStateMachine {
   /** What the state machine reports to the rest of the log. */
@@ -223,7 +225,8 @@ final class ForcedStateMachine extends BaseStateMachine {
     if (log.getNextIndex() > first.getIndex()) {
       if (!first.equals(log.getTermIndex(first.getIndex()))) {
         events.failed(
-            new IOException("this member's forced log conflicts with the leader's, which begins at " + first));
+            new IOException(
+                "this member's forced log conflicts with the leader's, which begins at " + first));
       }
       return CompletableFuture.completedFuture(null);
     }

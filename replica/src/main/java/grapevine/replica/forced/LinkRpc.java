@@ -19,7 +19,10 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Sends Apache Ratis's requests to peers through {@link RpcClient}, without opening a port of its own. */
+/**
+ * Sends Apache Ratis's requests to peers through {@link RpcClient}, without opening a port of its
+ * own.
+ */
 record LinkRpc(RpcType type, RpcClient rpcClient) implements RaftServerRpc {
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
@@ -48,7 +51,8 @@ record LinkRpc(RpcType type, RpcClient rpcClient) implements RaftServerRpc {
         ask(ForcedLogMessage.Kind.ELECT, request.getServerRequest(), request));
   }
 
-  private ByteBuffer ask(ForcedLogMessage.Kind kind, RaftRpcRequestProto header, MessageLite request)
+  private ByteBuffer ask(
+      ForcedLogMessage.Kind kind, RaftRpcRequestProto header, MessageLite request)
       throws IOException {
     RaftPeerId peer = RaftPeerId.valueOf(header.getReplyId());
     return rpcClient.ask(RaftPeerIds.member(peer), kind, request.toByteArray());

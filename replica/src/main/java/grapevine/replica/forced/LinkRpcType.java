@@ -11,7 +11,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Plugs the link transport into Apache Ratis. Ratis instantiates this class by reflection, using its name.
+ * Plugs the link transport into Apache Ratis. Ratis instantiates this class by reflection, using
+ * its name.
  */
 public final class LinkRpcType implements RpcType {
   static final String RPC_CLIENT = "grapevine.exchange";

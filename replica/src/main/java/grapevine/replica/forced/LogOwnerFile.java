@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Records which member a Raft log directory belongs to. A member must never forget its Raft votes, and no other
- * member may use them as its own (R16).
+ * Records which member a Raft log directory belongs to. A member must never forget its Raft votes,
+ * and no other member may use them as its own (R16).
  */
 final class LogOwnerFile {
   private static final String NAME = "member";
@@ -30,7 +30,10 @@ final class LogOwnerFile {
     }
     if (isLogNeeded) {
       throw new IOException(
-          directory + " is missing, and with it the Raft votes of " + me + ": this replica manager can only rejoin as a new member");
+          directory
+              + " is missing, and with it the Raft votes of "
+              + me
+              + ": this replica manager can only rejoin as a new member");
     }
     Files.createDirectories(directory);
     DurableFiles.write(file, me + "\n");

@@ -16,13 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the Raft log before Ratis opens it. Damage is repaired only if the repair loses nothing that this member has acknowledged:
+ * Checks the Raft log before Ratis opens it. Damage is repaired only if the repair loses nothing
+ * that this member has acknowledged:
  *
  * <ul>
  *   <li>If damaged entries were executed, the database has their results. The log then begins after
  *       them.
  *   <li>A damaged change of voters is restored from its second copy beside the log.
- *   <li>A last entry that a power cut left unfinished was never acknowledged. That entry is removed.
+ *   <li>A last entry that a power cut left unfinished was never acknowledged. That entry is
+ *       removed.
  * </ul>
  *
  * Any other damage causes a {@link DamagedLogException}.
@@ -116,7 +118,8 @@ final class LogRepair {
     }
     delete(segments, first);
     LOG.warn(
-        "{} was damaged: the database already has the results of the damaged entries," + " so the log now begins at entry {}. Check the disk",
+        "{} was damaged: the database already has the results of the damaged entries,"
+            + " so the log now begins at entry {}. Check the disk",
         damaged.path(),
         first);
   }
@@ -181,7 +184,8 @@ final class LogRepair {
       marker.jump(TermIndex.valueOf(before.getTerm(), index));
       delete(segments, Long.MAX_VALUE);
       LOG.warn(
-          "{} was damaged at its end: the database already has the result of the " + "damaged entry, so the log continues after it. Check the disk",
+          "{} was damaged at its end: the database already has the result of the "
+              + "damaged entry, so the log continues after it. Check the disk",
           damaged.path());
     } else if (isNeverAcknowledged(index, damaged, end)) {
       cut(damaged);

@@ -13,7 +13,10 @@ import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
-/** A no-op metrics registry, which Ratis loads through {@code ServiceLoader}. With it, Ratis needs no metrics library. */
+/**
+ * A no-op metrics registry, which Ratis loads through {@code ServiceLoader}. With it, Ratis needs
+ * no metrics library.
+ */
 public final class NoMetrics extends MetricRegistries {
   private static final Timekeeper TIMER = () -> () -> 0;
   private static final LongCounter COUNTER =

@@ -12,7 +12,9 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The commands that have been proposed to the forced log and are still pending. This member's own proposals stay here until they are committed. Proposals that other members sent to this leader stay until Ratis has accepted them. Thread-safe. Callers pass the current time.
+ * The commands that have been proposed to the forced log and are still pending. This member's own
+ * proposals stay here until they are committed. Proposals that other members sent to this leader
+ * stay until Ratis has accepted them. Thread-safe. Callers pass the current time.
  */
 final class Proposals {
   /**
@@ -119,7 +121,8 @@ final class Proposals {
     return own.size();
   }
 
-  private void collect(Map<Key, WaitingProposal> from, long leader, long now, List<DueProposal> due) {
+  private void collect(
+      Map<Key, WaitingProposal> from, long leader, long now, List<DueProposal> due) {
     Iterator<Map.Entry<Key, WaitingProposal>> all = from.entrySet().iterator();
     while (all.hasNext()) {
       Map.Entry<Key, WaitingProposal> entry = all.next();

@@ -10,8 +10,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * The Raft metadata that Ratis stores next to its log: the newest term in which this member voted or followed,
- * and the newest committed change of voters, which is an entry of the log.
+ * The Raft metadata that Ratis stores next to its log: the newest term in which this member voted
+ * or followed, and the newest committed change of voters, which is an entry of the log.
  *
  * @param voters null before the first change
  */

@@ -368,7 +368,8 @@ public final class RatisForcedLog implements ForcedLog {
         division.getRaftConf().getCurrentPeers().stream()
             .anyMatch(peer -> peer.getId().equals(division.getId()));
     if (now - aliveNanos > SILENT_CLOSE_NANOS && isVoter && !machine.isDismissed()) {
-      machineEvents.failed(new IOException("Apache Ratis has closed the forced log; see its log messages"));
+      machineEvents.failed(
+          new IOException("Apache Ratis has closed the forced log; see its log messages"));
     }
   }
 

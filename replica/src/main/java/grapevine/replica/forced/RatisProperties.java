@@ -10,7 +10,10 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** The configuration of Apache Ratis. Comments explain why some settings differ from Ratis's defaults. */
+/**
+ * The configuration of Apache Ratis. Comments explain why some settings differ from Ratis's
+ * defaults.
+ */
 final class RatisProperties {
   private static final int APPEND_BYTES_MAX = 512 << 10;
 

@@ -7,8 +7,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * A thread group for all threads that Ratis starts, so that they can be stopped when the log closes. Ratis leaks some of its threads if it fails to start. A thread belongs to the group of the thread that
- * starts it, so the first call to Ratis comes from a thread in this group.
+ * A thread group for all threads that Ratis starts, so that they can be stopped when the log
+ * closes. Ratis leaks some of its threads if it fails to start. A thread belongs to the group of
+ * the thread that starts it, so the first call to Ratis comes from a thread in this group.
  */
 final class RatisThreads {
   private final ThreadGroup group;

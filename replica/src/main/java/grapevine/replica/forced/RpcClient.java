@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends Raft requests and receives their answers over a transport that may lose messages. The calling
- * thread waits for the answer. So there are only as many open requests as Ratis has calling
+ * Sends Raft requests and receives their answers over a transport that may lose messages. The
+ * calling thread waits for the answer. So there are only as many open requests as Ratis has calling
  * threads: one for each peer, and those for votes.
  */
 final class RpcClient {
@@ -53,7 +53,8 @@ final class RpcClient {
       transport.send(peer, ForcedLogMessage.encode(kind, number, request));
       return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      InterruptedIOException interrupted = new InterruptedIOException("interrupted while waiting for " + peer);
+      InterruptedIOException interrupted =
+          new InterruptedIOException("interrupted while waiting for " + peer);
       interrupted.initCause(e);
       throw interrupted;
     } catch (TimeoutException e) {

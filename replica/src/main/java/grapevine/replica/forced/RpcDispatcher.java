@@ -29,7 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives Raft messages from peers. Ratis trusts the sender that a request names, so this class first compares that name with the sender that the link reports.
+ * Receives Raft messages from peers. Ratis trusts the sender that a request names, so this class
+ * first compares that name with the sender that the link reports.
  */
 final class RpcDispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(RpcDispatcher.class);
@@ -163,7 +164,9 @@ final class RpcDispatcher {
 
   private void answer(MemberId to, ForcedLogMessage request, MessageLite reply) {
     transport.send(
-        to, ForcedLogMessage.encode(ForcedLogMessage.Kind.ANSWER, request.number(), reply.toByteArray()));
+        to,
+        ForcedLogMessage.encode(
+            ForcedLogMessage.Kind.ANSWER, request.number(), reply.toByteArray()));
   }
 
   private void refuse(MemberId to, ForcedLogMessage request, Throwable failure) {

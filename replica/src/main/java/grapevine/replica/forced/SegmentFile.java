@@ -17,10 +17,10 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * One segment file of the Raft log, parsed without Ratis. Ratis gives up at the first
- * damaged entry and cannot report what follows it. The file consists of {@link #HEADER}, entries
- * and zeros up to its preallocated size. An entry is its length (a varint), a protobuf message that
- * begins with term and index, and the CRC-32C of both.
+ * One segment file of the Raft log, parsed without Ratis. Ratis gives up at the first damaged entry
+ * and cannot report what follows it. The file consists of {@link #HEADER}, entries and zeros up to
+ * its preallocated size. An entry is its length (a varint), a protobuf message that begins with
+ * term and index, and the CRC-32C of both.
  */
 final class SegmentFile {
   static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);

@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * The last entry of the Raft log whose result the database holds. Raft uses this marker as its snapshot (R25). The marker is stored in a small file, which is always replaced as a whole. Thread-safe.
+ * The last entry of the Raft log whose result the database holds. Raft uses this marker as its
+ * snapshot (R25). The marker is stored in a small file, which is always replaced as a whole.
+ * Thread-safe.
  */
 final class SnapshotMarker {
   private static final String NAME = "marker";

@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether the disk has enough free space for new updates. It reports a shortage before the disk is full.
- * Gossip brings updates that other members have already acknowledged, so space must remain for them long after clients' updates are refused. Thread-safe.
+ * Checks whether the disk has enough free space for new updates. It reports a shortage before the
+ * disk is full. Gossip brings updates that other members have already acknowledged, so space must
+ * remain for them long after clients' updates are refused. Thread-safe.
  */
 public final class DiskSpaceMonitor {
   public static final Duration PAUSE = Duration.ofSeconds(1);
@@ -85,7 +86,8 @@ public final class DiskSpaceMonitor {
     boolean isBelow = bytes < wantedBytes;
     if (isBelow && !isBelowReserve) {
       LOG.warn(
-          "only {} MiB are left in {}: updates are refused until {} MiB are free; free " + "some space, or enlarge the disk",
+          "only {} MiB are left in {}: updates are refused until {} MiB are free; free "
+              + "some space, or enlarge the disk",
           bytes / MEBIBYTE,
           where,
           (reserveBytes + reserveBytes / 4) / MEBIBYTE);

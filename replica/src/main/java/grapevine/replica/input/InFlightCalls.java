@@ -4,9 +4,9 @@ import grapevine.protocol.ReplicaCall;
 import java.util.HashMap;
 
 /**
- * Assigns a unique local number to each call that the protocol core is handling, because two front ends may use the same call number. The
- * table stays small, because the core limits the held calls and answers each by its deadline. Used
- * only by the event loop.
+ * Assigns a unique local number to each call that the protocol core is handling, because two front
+ * ends may use the same call number. The table stays small, because the core limits the held calls
+ * and answers each by its deadline. Used only by the event loop.
  */
 public final class InFlightCalls {
   /** Where and when a call came from, its number there, and its deadline. */
@@ -32,7 +32,8 @@ public final class InFlightCalls {
   public Origin leave(long number) {
     Origin origin = origins.remove(number);
     if (origin == null) {
-      throw new IllegalStateException("the core answered call " + number + " twice, or that call was never made");
+      throw new IllegalStateException(
+          "the core answered call " + number + " twice, or that call was never made");
     }
     return origin;
   }

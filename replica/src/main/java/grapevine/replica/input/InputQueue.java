@@ -10,7 +10,9 @@ import java.util.List;
 
 /**
  * The inputs that wait for the event loop. Their number and size are limited, and so is the time
- * that calls wait. Many threads add inputs, and one takes them. Gossip and link events have priority over calls, because calls may be waiting for them. Little gossip is ever queued, because each peer has only one message in flight.
+ * that calls wait. Many threads add inputs, and one takes them. Gossip and link events have
+ * priority over calls, because calls may be waiting for them. Little gossip is ever queued, because
+ * each peer has only one message in flight.
  */
 public final class InputQueue {
   /**

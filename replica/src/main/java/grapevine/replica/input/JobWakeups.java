@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Wakes the background jobs that a commit affects, and passes them the changed keys. A very large commit
- * reports only some of its keys, so each job must also run periodically without being woken. Thread-safe.
+ * Wakes the background jobs that a commit affects, and passes them the changed keys. A very large
+ * commit reports only some of its keys, so each job must also run periodically without being woken.
+ * Thread-safe.
  */
 public final class JobWakeups implements ChangeListener {
   private record WaitingJob(long key, Runnable wake) {}

@@ -7,7 +7,10 @@ import grapevine.protocol.ReplicaReport;
 import java.util.List;
 import java.util.Optional;
 
-/** The state of the protocol core that other threads may read: the latest status report, and the first detected divergence from a peer. */
+/**
+ * The state of the protocol core that other threads may read: the latest status report, and the
+ * first detected divergence from a peer.
+ */
 public final class PublishedCoreState {
   private volatile ReplicaReport report;
   private volatile List<HeldCall> held = List.of();

@@ -14,7 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Notifies front ends with open event streams of changed keys, after the changes are on disk. The first change is sent immediately. Changes that follow within a short interval are batched, because sending a frame costs more than adding keys to it. Thread-safe.
+ * Notifies front ends with open event streams of changed keys, after the changes are on disk. The
+ * first change is sent immediately. Changes that follow within a short interval are batched,
+ * because sending a frame costs more than adding keys to it. Thread-safe.
  */
 public final class ChangeFeed implements ChangeListener {
   private static final long PAUSE_MILLIS = 40;

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Lists the front ends that have reported in the last five seconds, so that each front end can discover the others. The list has a size limit. Thread-safe.
+ * Lists the front ends that have reported in the last five seconds, so that each front end can
+ * discover the others. The list has a size limit. Thread-safe.
  */
 public final class FrontEndDirectory {
   static final long FORGOTTEN_NANOS = 5_000_000_000L;
@@ -33,7 +34,8 @@ public final class FrontEndDirectory {
   /** Stores which release a known front end runs. */
   public synchronized void runs(ProcessRelease release) {
     heard.computeIfPresent(
-        release.process(), (name, before) -> new LastReport(before.report, release, before.atNanos));
+        release.process(),
+        (name, before) -> new LastReport(before.report, release, before.atNanos));
   }
 
   /**

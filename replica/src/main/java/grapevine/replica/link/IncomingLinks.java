@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 import org.eclipse.jetty.websocket.api.StatusCode;
 
 /**
- * The links that front ends and peers have opened to this replica manager. The number of links is limited. Thread-safe.
+ * The links that front ends and peers have opened to this replica manager. The number of links is
+ * limited. Thread-safe.
  */
 public final class IncomingLinks {
   static final int CONNECTIONS_MAX = 256;

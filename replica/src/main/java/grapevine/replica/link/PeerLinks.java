@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links that this replica manager dials, one to each peer. The replica manager sends all its gossip on these outgoing links, including answers. Gossip from a peer arrives on the link that the peer has opened. When the members
- * change, the links change too. Thread-safe.
+ * The links that this replica manager dials, one to each peer. The replica manager sends all its
+ * gossip on these outgoing links, including answers. Gossip from a peer arrives on the link that
+ * the peer has opened. When the members change, the links change too. Thread-safe.
  */
 public final class PeerLinks implements AutoCloseable {
   /**

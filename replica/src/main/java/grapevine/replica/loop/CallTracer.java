@@ -22,9 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Reports the progress of an update at this replica manager to the live view: when the update was received and applied, and the most recent protocol steps. It watches the journal and the value between the core and the disk, but only
- * while somebody looks at the live view. Used by the event loop, except {@link #find}, {@link
- * #watch()} and {@link #steps}.
+ * Reports the progress of an update at this replica manager to the live view: when the update was
+ * received and applied, and the most recent protocol steps. It watches the journal and the value
+ * between the core and the disk, but only while somebody looks at the live view. Used by the event
+ * loop, except {@link #find}, {@link #watch()} and {@link #steps}.
  */
 public final class CallTracer {
   static final int CALLS_MAX = 4_096;
@@ -49,7 +50,8 @@ public final class CallTracer {
   private final List<LogRecord> logged = new ArrayList<>();
   private final List<LogRecord> applied = new ArrayList<>();
   private final StepTracer steps;
-  private final ArrayBlockingQueue<ProgressRequest> questions = new ArrayBlockingQueue<>(QUESTIONS_MAX);
+  private final ArrayBlockingQueue<ProgressRequest> questions =
+      new ArrayBlockingQueue<>(QUESTIONS_MAX);
 
   private volatile long watchedUntilMillis;
   private volatile boolean isWatched;

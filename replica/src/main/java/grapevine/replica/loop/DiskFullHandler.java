@@ -8,9 +8,9 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.Caller;
 import grapevine.replica.input.DiskSpaceMonitor;
+import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.QueuedInput;
 import grapevine.replica.status.ReplicaMetrics;
 import java.util.ArrayList;
@@ -23,10 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles inputs while the disk is full and the commit is being retried. The protocol core receives none of these inputs, because its state is already ahead of the disk.
+ * Handles inputs while the disk is full and the commit is being retried. The protocol core receives
+ * none of these inputs, because its state is already ahead of the disk.
  *
  * <p>Updates are refused. Queries are answered if the committed state covers their token, and
- * refused otherwise. Gossip is dropped, because its sender repeats it. Inputs that would not be resent are kept until the commit succeeds. Used by the event loop only.
+ * refused otherwise. Gossip is dropped, because its sender repeats it. Inputs that would not be
+ * resent are kept until the commit succeeds. Used by the event loop only.
  */
 final class DiskFullHandler {
   static final long RETRY_NANOS = 250_000_000;
@@ -64,7 +66,9 @@ final class DiskFullHandler {
   void commitFoundNoRoom(DiskFullException e) {
     if (!isOn) {
       LOG.error(
-          "the disk is full: updates are refused and queries still answered; nothing is" + " lost. Free some space, and this replica manager continues automatically " + "({})",
+          "the disk is full: updates are refused and queries still answered; nothing is"
+              + " lost. Free some space, and this replica manager continues automatically "
+              + "({})",
           e.getMessage());
       sinceNanos = clock.nanos();
       isOn = true;

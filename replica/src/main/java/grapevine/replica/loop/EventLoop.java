@@ -18,19 +18,19 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.replica.forced.ForcedLogLifecycle;
-import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.Caller;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.DiskSpaceMonitor;
+import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.member.MembershipListener;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.process.ShutdownWait;
-import grapevine.replica.status.ReplicaMetrics;
 import grapevine.replica.status.OverloadDetector;
+import grapevine.replica.status.ReplicaMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The thread that owns the core and the database's writer. It takes all waiting inputs, steps the
  * core for each, commits once, and only then sends messages and answers (R8). If the commit fails,
- * nothing is sent and the process ends. If the disk is full, the commit is retried until space is free.
+ * nothing is sent and the process ends. If the disk is full, the commit is retried until space is
+ * free.
  */
 public final class EventLoop implements AutoCloseable {
   static final int BATCH_MAX = 1024;
@@ -85,7 +86,10 @@ public final class EventLoop implements AutoCloseable {
 
   /** The receivers of the core's effects. */
   public record EffectReceivers(
-      PeerLinks peers, MembershipListener members, ForcedLogLifecycle forced, QueryReaders readers) {}
+      PeerLinks peers,
+      MembershipListener members,
+      ForcedLogLifecycle forced,
+      QueryReaders readers) {}
 
   /** Where the loop reports its state. */
   public record Instruments(
@@ -330,7 +334,8 @@ public final class EventLoop implements AutoCloseable {
     return new ReplicaFailure(
         ExitCode.RETIRED,
         fenced.reason()
-            + ": restart this replica manager; it rejoins as a new member and resubmits the" + " updates that only its disk had",
+            + ": restart this replica manager; it rejoins as a new member and resubmits the"
+            + " updates that only its disk had",
         null);
   }
 
@@ -343,7 +348,8 @@ public final class EventLoop implements AutoCloseable {
     metrics.diverged();
     if (view.diverged(diverged)) {
       LOG.error(
-          "DIVERGED from {} at {}: digest {} here, {} there; keep both databases and " + "report this bug",
+          "DIVERGED from {} at {}: digest {} here, {} there; keep both databases and "
+              + "report this bug",
           diverged.peer(),
           diverged.valueTimestamp(),
           Long.toHexString(diverged.mine()),

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Briefly delays the backup copy of a query that a front end has sent to two replica managers. The replica manager with the first copy usually answers in time for the front end to cancel the backup copy. Thread-safe; never blocks.
+ * Briefly delays the backup copy of a query that a front end has sent to two replica managers. The
+ * replica manager with the first copy usually answers in time for the front end to cancel the
+ * backup copy. Thread-safe; never blocks.
  */
 public final class StandbyQueries {
   /** This is what a query loses if the first replica manager is dead or paused. */

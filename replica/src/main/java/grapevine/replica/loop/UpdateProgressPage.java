@@ -4,8 +4,8 @@ import grapevine.protocol.UpdateProgress;
 import java.util.List;
 
 /**
- * The answer to {@code GET /internal/calls/{id}}: the progress of one update at this replica manager, without its
- * content.
+ * The answer to {@code GET /internal/calls/{id}}: the progress of one update at this replica
+ * manager, without its content.
  *
  * @param name the replica manager that answers
  * @param records the update's records that are known here

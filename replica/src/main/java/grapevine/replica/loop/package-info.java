@@ -1,5 +1,5 @@
 /**
- * The event loop: the one thread that steps the core and commits. This package also has the threads that answer
- * queries from committed state.
+ * The event loop: the one thread that steps the core and commits. This package also has the threads
+ * that answer queries from committed state.
  */
 package grapevine.replica.loop;

@@ -9,7 +9,9 @@ import javax.net.SocketFactory;
 import okio.AsyncTimeout;
 
 /**
- * Gives Angus Mail one socket, and closes it when an overall deadline passes. The library's own timeouts apply to each read separately, so a slow mail server could block a delivery attempt forever.
+ * Gives Angus Mail one socket, and closes it when an overall deadline passes. The library's own
+ * timeouts apply to each read separately, so a slow mail server could block a delivery attempt
+ * forever.
  */
 final class DeadlineSocket extends SocketFactory implements AutoCloseable {
   private final Socket socket = new Socket();

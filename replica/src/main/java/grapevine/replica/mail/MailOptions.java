@@ -18,7 +18,10 @@ public final class MailOptions {
           "sends e-mail through smtp://HOST (STARTTLS), smtps://HOST (TLS) or smtp+plain://127.0.0.1; give it to all replica managers")
   private String url;
 
-  @Option(names = "--mail-user", paramLabel = "NAME", description = "the user name for the mail server")
+  @Option(
+      names = "--mail-user",
+      paramLabel = "NAME",
+      description = "the user name for the mail server")
   private String user;
 
   @Option(names = PASSWORD_FILE, paramLabel = "FILE", description = "the password of --mail-user")

@@ -6,7 +6,8 @@ import java.net.URISyntaxException;
 import java.util.regex.Pattern;
 
 /**
- * The SMTP server that sends the cluster's mail, and the login for it. The password never appears in this record's output or exceptions.
+ * The SMTP server that sends the cluster's mail, and the login for it. The password never appears
+ * in this record's output or exceptions.
  *
  * @param user null if the server wants no login; so is {@code password}
  */
@@ -35,11 +36,11 @@ public record MailServer(Security security, String host, int port, String user, 
           "--mail-server: smtp+plain is only for a server on this machine (127.0.0.1). Use smtp:// or smtps://");
     }
     if (security == Security.STARTTLS && port == Security.TLS.usualPort) {
-      throw new IllegalArgumentException(
-          "--mail-server: port 465 uses implicit TLS. Use smtps://");
+      throw new IllegalArgumentException("--mail-server: port 465 uses implicit TLS. Use smtps://");
     }
     if ((user == null) != (password == null)) {
-      throw new IllegalArgumentException("--mail-user and --mail-password-file must be given together");
+      throw new IllegalArgumentException(
+          "--mail-user and --mail-password-file must be given together");
     }
   }
 

@@ -106,7 +106,8 @@ public final class SmtpSender implements MailSender {
     }
     if (code < 400) {
       String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
-      return new Outcome(Status.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
+      return new Outcome(
+          Status.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
     }
     Status ending =
         code < 500

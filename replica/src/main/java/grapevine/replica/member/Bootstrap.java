@@ -4,7 +4,10 @@ import grapevine.common.release.FeatureLevel;
 import java.time.Duration;
 
 /**
- * Delays the start of a founding member whose database is new (R26). The member accepts no calls until the cluster reaches the highest feature level that all processes support, so that no client sees a lower level. After a timeout, the member accepts calls anyway. One thread calls {@link #look}; any thread may call {@link #isPending}.
+ * Delays the start of a founding member whose database is new (R26). The member accepts no calls
+ * until the cluster reaches the highest feature level that all processes support, so that no client
+ * sees a lower level. After a timeout, the member accepts calls anyway. One thread calls {@link
+ * #look}; any thread may call {@link #isPending}.
  */
 final class Bootstrap {
   /** The pause between two looks. The limits count looks, so a stalled process loses no time. */

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Revokes the access of invited processes that were retired: their certificates are no longer accepted, and their
- * links are closed. Thread-safe.
+ * Revokes the access of invited processes that were retired: their certificates are no longer
+ * accepted, and their links are closed. Thread-safe.
  */
 public final class CertificateRevocation implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRevocation.class);
@@ -42,7 +42,9 @@ public final class CertificateRevocation implements AutoCloseable {
     try {
       now = agreed.now();
     } catch (RuntimeException e) {
-      LOG.error("cannot revoke the certificates of newly retired processes at the moment: check the disk", e);
+      LOG.error(
+          "cannot revoke the certificates of newly retired processes at the moment: check the disk",
+          e);
       return;
     }
     if (!now.equals(retired)) {

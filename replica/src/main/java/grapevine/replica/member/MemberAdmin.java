@@ -11,10 +11,10 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.forced.ForcedLogLifecycle;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
-import grapevine.replica.link.PeerLinks;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.link.PeerAddresses;
+import grapevine.replica.link.PeerLinks;
 import grapevine.replica.photo.PhotoHandOver;
 import grapevine.replica.status.ReportedStatus;
 import java.time.Duration;
@@ -142,7 +142,8 @@ public final class MemberAdmin {
       answer.refuse(
           409,
           "RELEASE_TOO_OLD",
-          "some processes run a release that does not support invitations, so no " + "process was invited");
+          "some processes run a release that does not support invitations, so no "
+              + "process was invited");
     } else if (isAllowed(view.report(), answer)) {
       ProcessIdentity frontEnd = ProcessIdentity.frontEnd(name);
       shutOut(frontEnd, () -> new RetiredFrontEnd(name, Member.State.RETIRED), answer);
@@ -170,7 +171,9 @@ public final class MemberAdmin {
       entered.give(entry(last.get()));
     } else if (last.get().id().equals(report.member())) {
       answer.refuse(
-          409, "ASK_ANOTHER", "a member cannot retire itself: ask a different member, or tell this one to leave");
+          409,
+          "ASK_ANOTHER",
+          "a member cannot retire itself: ask a different member, or tell this one to leave");
     } else if (isLastActive(report, last.get())) {
       refusals.lastActive(name, answer);
     } else if (isAllowed(report, answer)) {
@@ -252,7 +255,8 @@ public final class MemberAdmin {
         504,
         "NOT_DRAINED",
         laggards.isEmpty()
-            ? "not all photos have reached the other members yet: this replica manager " + "stays in the cluster; try again when their grapevine_photos_missing is 0"
+            ? "not all photos have reached the other members yet: this replica manager "
+                + "stays in the cluster; try again when their grapevine_photos_missing is 0"
             : "not all records of this replica manager have reached "
                 + laggards
                 + ": it stays in the cluster; try again when those members answer, or retire the dead ones");
@@ -285,7 +289,10 @@ public final class MemberAdmin {
 
   private boolean isAllowed(ReplicaReport report, Responder answer) {
     if (!PublishedCoreState.isActive(report)) {
-      answer.refuse(503, "NOT_ACTIVE", "this replica manager is not an active member: ask a different member");
+      answer.refuse(
+          503,
+          "NOT_ACTIVE",
+          "this replica manager is not an active member: ask a different member");
       return false;
     }
     if (!forced.isMajorityThere()) {
@@ -334,7 +341,8 @@ public final class MemberAdmin {
       answer.refuse(503, "BUSY", "too many membership changes are waiting: try again later");
       return;
     }
-    PendingChange change = new PendingChange(proposal, done, late, clock.nanos() + max.toNanos(), answer);
+    PendingChange change =
+        new PendingChange(proposal, done, late, clock.nanos() + max.toNanos(), answer);
     look(change, clock.nanos() - REPEAT_NANOS);
   }
 

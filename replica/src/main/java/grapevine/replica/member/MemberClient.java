@@ -2,11 +2,11 @@ package grapevine.replica.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.common.tls.ClusterTls;
-import grapevine.common.tls.ReplicaConnections;
 import grapevine.common.tls.ForeignCertificateException;
+import grapevine.common.tls.ReplicaConnections;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +21,8 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * Asks other replica managers for the list of members, or to add a new one. Each call blocks until the response arrives.
+ * Asks other replica managers for the list of members, or to add a new one. Each call blocks until
+ * the response arrives.
  */
 public final class MemberClient {
   public static final String MEMBERS = "/members";

@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks silent peers whether this replica manager is still a member. Peers ignore the gossip of a
- * member that was retired or that they never agreed on. Peers normally notify a retired member, but cannot if they do not know its current address. The check stops as soon as any peer has been heard since startup.
+ * member that was retired or that they never agreed on. Peers normally notify a retired member, but
+ * cannot if they do not know its current address. The check stops as soon as any peer has been
+ * heard since startup.
  */
 public final class MembershipCheck {
   public static final Duration FIRST = Duration.ofMillis(1_500);
@@ -33,7 +35,10 @@ public final class MembershipCheck {
   private final Consumer<ReplicaFailure> onFailure;
 
   public MembershipCheck(
-      ClusterTls tls, PublishedCoreState view, PeerLinks peers, Consumer<ReplicaFailure> onFailure) {
+      ClusterTls tls,
+      PublishedCoreState view,
+      PeerLinks peers,
+      Consumer<ReplicaFailure> onFailure) {
     this.view = view;
     this.peers = peers;
     this.client = new MemberClient(tls);
@@ -69,7 +74,8 @@ public final class MembershipCheck {
               page.name()
                   + " reports that the other members have removed "
                   + me
-                  + ": restart this replica manager; it rejoins as a new member and resubmits the" + " updates that only its disk had",
+                  + ": restart this replica manager; it rejoins as a new member and resubmits the"
+                  + " updates that only its disk had",
               null));
     }
     boolean isStranger =
@@ -77,7 +83,8 @@ public final class MembershipCheck {
     if (isStranger) {
       String remedy =
           page.live(me.name()).isPresent()
-              ? "a member with this name already exists with a different disk: if that disk " + "is lost, retire it (./grapevine cluster retire "
+              ? "a member with this name already exists with a different disk: if that disk "
+                  + "is lost, retire it (./grapevine cluster retire "
                   + me.name()
                   + "), then start this one on an empty directory with --join"
               : "start it on an empty directory with --join";

@@ -8,7 +8,10 @@ import grapevine.replica.link.PeerLinks;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the error responses that explain why a membership change was refused, and what the operator should do. */
+/**
+ * Builds the error responses that explain why a membership change was refused, and what the
+ * operator should do.
+ */
 record MembershipErrors(PeerLinks peers) {
   void nameTaken(Member holder, MemberAdmin.Responder answer) {
     String name = holder.id().name();
@@ -23,14 +26,16 @@ record MembershipErrors(PeerLinks peers) {
         name
             + " is already a member, with a different disk ("
             + holder.id()
-            + "): choose another --name, or, if that member is permanently lost, retire it " + "first: ./grapevine cluster retire "
+            + "): choose another --name, or, if that member is permanently lost, retire it "
+            + "first: ./grapevine cluster retire "
             + name);
   }
 
   void unknown(ReplicaReport report, String name, MemberAdmin.Responder answer) {
     List<String> names =
         report.members().stream().filter(Member::isIn).map(member -> member.id().name()).toList();
-    answer.refuse(404, "MEMBER_UNKNOWN", "no member is called " + name + "; the members are " + names);
+    answer.refuse(
+        404, "MEMBER_UNKNOWN", "no member is called " + name + "; the members are " + names);
   }
 
   void lastActive(String name, MemberAdmin.Responder answer) {
@@ -38,7 +43,8 @@ record MembershipErrors(PeerLinks peers) {
         409,
         "LAST_MEMBER",
         name
-            + " is the last active member: no other member could take calls. Add a member " + "first (--join), or stop this one to shut down the cluster");
+            + " is the last active member: no other member could take calls. Add a member "
+            + "first (--join), or stop this one to shut down the cluster");
   }
 
   /**
@@ -48,13 +54,18 @@ record MembershipErrors(PeerLinks peers) {
   void noMajority(ReplicaReport report, MemberAdmin.Responder answer) {
     List<Member> in = report.members().stream().filter(Member::isIn).toList();
     String what =
-        "more than half of the members must agree, but too few are reachable or they " + "have not all connected yet; placing, reading and cancelling orders still " + "work. ";
+        "more than half of the members must agree, but too few are reachable or they "
+            + "have not all connected yet; placing, reading and cancelling orders still "
+            + "work. ";
     String remedy =
         in.size() <= 2
-            ? "With two members, both are needed. If the other member is permanently lost, " + "create a new cluster from this member's data: ./grapevine backup, then " + "./grapevine restore (docs/operations/backup.md)"
+            ? "With two members, both are needed. If the other member is permanently lost, "
+                + "create a new cluster from this member's data: ./grapevine backup, then "
+                + "./grapevine restore (docs/operations/backup.md)"
             : "Start the members that are down ("
                 + String.join(", ", silent(in, report.member()))
-                + "), then try again; if most members are permanently lost: ./grapevine backup," + " then ./grapevine restore (docs/operations/backup.md)";
+                + "), then try again; if most members are permanently lost: ./grapevine backup,"
+                + " then ./grapevine restore (docs/operations/backup.md)";
     answer.refuse(503, "NO_MAJORITY", what + remedy);
   }
 
@@ -73,7 +84,8 @@ record MembershipErrors(PeerLinks peers) {
           "MEMBER_SILENT",
           "no member can join while "
               + String.join(", ", silent)
-              + " is unreachable: start it, or retire it if it is permanently lost: " + "./grapevine cluster retire");
+              + " is unreachable: start it, or retire it if it is permanently lost: "
+              + "./grapevine cluster retire");
     }
     return silent.isEmpty();
   }
@@ -99,7 +111,8 @@ record MembershipErrors(PeerLinks peers) {
             .map(MemberId::name)
             .toList();
     return id
-        + " is fenced: the other members ignore it. It will be retired when every " + "member has reported which of its records they hold; "
+        + " is fenced: the other members ignore it. It will be retired when every "
+        + "member has reported which of its records they hold; "
         + missing
         + " have not reported yet. Start them; if they are dead too, retire them as well";
   }

@@ -11,8 +11,8 @@ import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.protocol.Member;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends this process's release to peers and front ends once a second, and receives theirs. Raises
- * the cluster's feature level as soon as all processes support the higher level (R26). Closes the links of
- * processes that may no longer take part.
+ * the cluster's feature level as soon as all processes support the higher level (R26). Closes the
+ * links of processes that may no longer take part.
  */
 public final class ReleaseMonitor {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -155,7 +155,8 @@ public final class ReleaseMonitor {
       proposedAtMillis = nowMillis();
       int to = due.getAsInt();
       queue.propose(
-          (isEmpty(report) ? RaiseFeatureLevel.ofNewCluster(to, isDemo) : new RaiseFeatureLevel(to)).toUpdate());
+          (isEmpty(report) ? RaiseFeatureLevel.ofNewCluster(to, isDemo) : new RaiseFeatureLevel(to))
+              .toUpdate());
     }
   }
 

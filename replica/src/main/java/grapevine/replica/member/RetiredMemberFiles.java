@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The data files that this replica manager had before it was retired and rejoined as a new member. Each retired incarnation has a directory, which is deleted after the updates that existed only there have been resubmitted.
+ * The data files that this replica manager had before it was retired and rejoined as a new member.
+ * Each retired incarnation has a directory, which is deleted after the updates that existed only
+ * there have been resubmitted.
  */
 public final class RetiredMemberFiles {
   private static final String PREFIX = "retired-";

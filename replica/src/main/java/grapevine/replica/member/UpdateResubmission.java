@@ -4,8 +4,8 @@ import grapevine.common.time.Scheduler;
 import grapevine.database.BeyondRepairException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.SalvagedDatabase;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.erasure.ResubmissionFilter;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
@@ -13,9 +13,9 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Update;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.InternalUpdateSubmitter;
+import grapevine.replica.input.PublishedCoreState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +26,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Resubmits the updates that only the disk of a retired member had, after it has returned as a new
- * member (R17). The updates keep their call ids, so an update that is submitted twice is applied once.
- * Personal data that has been erased in the meantime is left out of the updates (R30).
+ * member (R17). The updates keep their call ids, so an update that is submitted twice is applied
+ * once. Personal data that has been erased in the meantime is left out of the updates (R30).
  *
- * <p>Calls from front ends are refused until the resubmission has finished. If an update is refused ten times, the resubmission stops early: this update and the later ones stay on the disk until the next start.
+ * <p>Calls from front ends are refused until the resubmission has finished. If an update is refused
+ * ten times, the resubmission stops early: this update and the later ones stay on the disk until
+ * the next start.
  */
 public final class UpdateResubmission {
   private static final int TRIES_MAX = 10;
@@ -46,7 +48,8 @@ public final class UpdateResubmission {
   private int tries;
   private volatile boolean isPending;
 
-  public UpdateResubmission(Path data, PublishedCoreState view, InputQueue queue, CommittedStateSource states)
+  public UpdateResubmission(
+      Path data, PublishedCoreState view, InputQueue queue, CommittedStateSource states)
       throws IOException {
     this.states = states;
     this.view = view;
@@ -97,13 +100,16 @@ public final class UpdateResubmission {
         return false;
       } else {
         LOG.error(
-            "the update of record {} was not accepted. It and all later ones stay in {}. " + "Restart this replica manager to try again. Erasures do not remove data from " + "that directory",
+            "the update of record {} was not accepted. It and all later ones stay in {}. "
+                + "Restart this replica manager to try again. Erasures do not remove data from "
+                + "that directory",
             records.element().dot(),
             directory);
       }
     } catch (BeyondRepairException | DatabaseRefusedException e) {
       LOG.error(
-          "cannot read the updates that only {} had; they stay in {}, where erasures do" + " not remove data. Delete that directory when you no longer need it",
+          "cannot read the updates that only {} had; they stay in {}, where erasures do"
+              + " not remove data. Delete that directory when you no longer need it",
           old,
           directory,
           e);
@@ -129,7 +135,9 @@ public final class UpdateResubmission {
     Update update = states.newest(state -> forgotten.toResubmit(record, state));
     Outcome outcome = updates.submit(update).map(ReplicaReply::outcome).orElse(Outcome.BUSY);
     if (outcome == Outcome.CONFLICT) {
-      LOG.warn("skipped record {}: its idempotency key was reused for a different request", record.dot());
+      LOG.warn(
+          "skipped record {}: its idempotency key was reused for a different request",
+          record.dot());
     }
     return outcome == Outcome.DONE || outcome == Outcome.CONFLICT;
   }

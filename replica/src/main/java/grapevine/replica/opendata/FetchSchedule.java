@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the pending requests for open data, and decides when this member fetches each of them. Rendezvous hashing ranks the reachable members. The first member fetches immediately, and each later member fetches after a further delay if the data has still not arrived. The caller passes the current time.
+ * Tracks the pending requests for open data, and decides when this member fetches each of them.
+ * Rendezvous hashing ranks the reachable members. The first member fetches immediately, and each
+ * later member fetches after a further delay if the data has still not arrived. The caller passes
+ * the current time.
  */
 final class FetchSchedule {
   /**
@@ -22,7 +25,8 @@ final class FetchSchedule {
   /** Older wants are forgotten. They are added again if somebody still wants the data. */
   static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
-  static final RendezvousRanking TURNS = new RendezvousRanking("grapevine/provider/1", GRACE_MILLIS);
+  static final RendezvousRanking TURNS =
+      new RendezvousRanking("grapevine/provider/1", GRACE_MILLIS);
 
   static final int TRIES_MAX = 3;
   static final int WANTS_MAX = 1_000;
@@ -70,7 +74,8 @@ final class FetchSchedule {
     } else {
       wants.put(
           want,
-          new PendingFetch(before.sinceMillis, before.tries + 1, nowMillis + members * GRACE_MILLIS));
+          new PendingFetch(
+              before.sinceMillis, before.tries + 1, nowMillis + members * GRACE_MILLIS));
     }
   }
 

@@ -3,31 +3,31 @@ package grapevine.replica.opendata;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.HygieneRating;
-import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataUpdate.RatingsLoaded;
 import grapevine.ordering.places.OpenDataUpdate.RatingsRequested;
 import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataUpdate.DataRequest;
-import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.ProviderSource.FetchResult;
+import grapevine.replica.provider.AreaHygieneRatings;
+import grapevine.replica.provider.AreaRestaurants;
 import grapevine.replica.provider.Coordinates;
 import grapevine.replica.provider.FailureReason;
-import grapevine.replica.provider.AreaRestaurants;
-import grapevine.replica.provider.OsmRestaurant;
-import grapevine.replica.provider.AreaHygieneRatings;
 import grapevine.replica.provider.HygieneInspection;
+import grapevine.replica.provider.OsmRestaurant;
 import grapevine.replica.provider.PostcodeAddresses;
 import grapevine.replica.provider.ProviderResult;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.Providers;
 import grapevine.replica.provider.RatedRestaurant;
 import grapevine.replica.provider.ResolvedPostcode;
@@ -41,7 +41,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts the responses of the external APIs into provider facts, which are the records of restaurants, ratings and postcodes that the cluster stores. */
+/**
+ * Converts the responses of the external APIs into provider facts, which are the records of
+ * restaurants, ratings and postcodes that the cluster stores.
+ */
 public final class OpenDataSources {
   private static final Logger LOG = LoggerFactory.getLogger(OpenDataSources.class);
 
@@ -58,7 +61,8 @@ public final class OpenDataSources {
   }
 
   /** Fetches restaurants from the map, with their hygiene ratings if the agency answers. */
-  public record RestaurantSource(Providers providers, LongSupplier nowMillis) implements ProviderSource {
+  public record RestaurantSource(Providers providers, LongSupplier nowMillis)
+      implements ProviderSource {
     @Override
     public boolean takes(DataRequest want) {
       return want instanceof AreaRequested;
@@ -116,7 +120,8 @@ public final class OpenDataSources {
    * Fetches postcodes from postcodes.io. If it does not answer, the position is the middle of the
    * addresses that the map has at the postcode.
    */
-  public record PostcodeSource(Providers providers, LongSupplier nowMillis) implements ProviderSource {
+  public record PostcodeSource(Providers providers, LongSupplier nowMillis)
+      implements ProviderSource {
     @Override
     public boolean takes(DataRequest want) {
       return want instanceof PostcodeRequested;
@@ -193,7 +198,9 @@ public final class OpenDataSources {
 
   /** Removes no rating: the agency returns only those within a mile, and the tile is larger. */
   public static List<OpenDataUpdate> ratings(
-      AreaHygieneRatings hygiene, List<String> ids, Function<String, Optional<RestaurantFound>> known) {
+      AreaHygieneRatings hygiene,
+      List<String> ids,
+      Function<String, Optional<RestaurantFound>> known) {
     warnIfTruncated(hygiene);
     List<OpenDataUpdate> facts = new ArrayList<>();
     for (String id : ids) {

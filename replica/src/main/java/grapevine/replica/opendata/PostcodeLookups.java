@@ -1,9 +1,9 @@
 package grapevine.replica.opendata;
 
 import grapevine.ordering.places.Attribution;
-import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
-import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataUpdate.PostcodeRequested;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks up postcodes for a replica manager that uses no other external API. Lookups are enabled or disabled in the cluster's settings. One worker thread does the lookups; any thread may read its health and close it.
+ * Looks up postcodes for a replica manager that uses no other external API. Lookups are enabled or
+ * disabled in the cluster's settings. One worker thread does the lookups; any thread may read its
+ * health and close it.
  */
 final class PostcodeLookups implements ProviderSource, AutoCloseable {
   private final ProviderSettings settings;

@@ -5,13 +5,19 @@ import grapevine.replica.provider.ProviderSettings;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The command-line options that configure the external APIs, shared by all commands that call those APIs. */
+/**
+ * The command-line options that configure the external APIs, shared by all commands that call those
+ * APIs.
+ */
 public final class ProviderOptions {
   @Option(
       names = "--providers",
       paramLabel = "MODE",
       description =
-          "external APIs for postcodes, restaurants and hygiene ratings: offline (only " + "postcodes, and only if the cluster's settings say so), auto (use the APIs, " + "and fall back to built-in data) or live (never show built-in data; default: " + "${DEFAULT-VALUE})")
+          "external APIs for postcodes, restaurants and hygiene ratings: offline (only "
+              + "postcodes, and only if the cluster's settings say so), auto (use the APIs, "
+              + "and fall back to built-in data) or live (never show built-in data; default: "
+              + "${DEFAULT-VALUE})")
   private String mode = "offline";
 
   @Option(

@@ -1,8 +1,8 @@
 package grapevine.replica.opendata;
 
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.OpenDataUpdate.DataRequest;
-import grapevine.ordering.places.OpenDataRequests;
 import java.util.List;
 
 /** A source of open data. Tests use a stub. */

@@ -2,12 +2,12 @@ package grapevine.replica.opendata;
 
 import grapevine.common.Json;
 import grapevine.common.time.Scheduler;
-import grapevine.ordering.places.OpenDataUpdate;
-import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
-import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
-import grapevine.ordering.places.OpenDataUpdate.DataRequest;
 import grapevine.ordering.places.OpenDataKeys;
 import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.places.OpenDataUpdate;
+import grapevine.ordering.places.OpenDataUpdate.DataRequest;
+import grapevine.ordering.places.OpenDataUpdate.ProviderRateLimited;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -16,12 +16,12 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.InternalUpdateSubmitter;
 import grapevine.replica.input.JobWakeups;
-import grapevine.replica.opendata.ProviderSource.FetchResult;
+import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.opendata.ProviderSource.Backoff;
+import grapevine.replica.opendata.ProviderSource.FetchResult;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the requested open data from one source, on its own thread, and submits the results
- * as updates. A provider that hangs therefore delays only its own data.
+ * Fetches the requested open data from one source, on its own thread, and submits the results as
+ * updates. A provider that hangs therefore delays only its own data.
  */
 public final class ProviderWorker {
   public static final Duration PAUSE = Duration.ofMillis(100);
@@ -143,7 +143,8 @@ public final class ProviderWorker {
     }
   }
 
-  private void take(DataRequest want, FetchResult fetched, int members) throws InterruptedException {
+  private void take(DataRequest want, FetchResult fetched, int members)
+      throws InterruptedException {
     long now = clock.millis();
     if (fetched.silence() != null) {
       silence(fetched.silence(), now);
@@ -158,7 +159,10 @@ public final class ProviderWorker {
   }
 
   private void silence(Backoff silence, long now) throws InterruptedException {
-    LOG.warn("{} is rate limiting this cluster: pausing requests for {} ms", silence.provider(), silence.millis());
+    LOG.warn(
+        "{} is rate limiting this cluster: pausing requests for {} ms",
+        silence.provider(),
+        silence.millis());
     make(new ProviderRateLimited(silence.provider(), now + silence.millis()), Token.EMPTY);
   }
 
@@ -176,7 +180,8 @@ public final class ProviderWorker {
       }
       Optional<UpdateReply> made = make(fact, before);
       if (made.isEmpty()) {
-        LOG.info("the data from {} was not stored, because an update was refused", source.provider());
+        LOG.info(
+            "the data from {} was not stored, because an update was refused", source.provider());
         return false;
       }
       before = new Token(VectorTimestamp.of(made.get().dot()), List.of(), made.get().lamport());

@@ -5,13 +5,13 @@ import grapevine.common.tls.VapidKey;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
+import grapevine.ordering.notifications.DeferringPerformer;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
-import grapevine.ordering.notifications.DeferringPerformer;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps each kind of outbox action, such as a webhook or an e-mail, to the class that performs it in production. {@link grapevine.ordering.registry.OutboxTriggers} lists what triggers the actions.
+ * Maps each kind of outbox action, such as a webhook or an e-mail, to the class that performs it in
+ * production. {@link grapevine.ordering.registry.OutboxTriggers} lists what triggers the actions.
  */
 public final class LivePerformers {
   private LivePerformers() {}
@@ -46,7 +47,8 @@ public final class LivePerformers {
     all.put(Task.Kind.PUSH, new DeferringPerformer(new PushPerformer(new VapidKey(key), client)));
     all.put(
         Task.Kind.MAIL,
-        new DeferringPerformer(new MailPerformer(mail, new MailKeys(key), configuration.showsDemo())));
+        new DeferringPerformer(
+            new MailPerformer(mail, new MailKeys(key), configuration.showsDemo())));
     return new ActionPerformers(all);
   }
 }

@@ -2,14 +2,14 @@ package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Outbox;
 import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxReader;
 import grapevine.ordering.outbox.OutboxSettings;
+import grapevine.ordering.registry.OutboxTriggers;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
@@ -23,7 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** The background job that runs this replica manager's {@link Outbox} state machine and carries out the actions that it returns. */
+/**
+ * The background job that runs this replica manager's {@link Outbox} state machine and carries out
+ * the actions that it returns.
+ */
 public final class OutboxJob {
   /** Under load, looks are this far apart. More of them would make more and smaller batches. */
   private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

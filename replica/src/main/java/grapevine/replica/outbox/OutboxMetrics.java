@@ -11,7 +11,8 @@ import java.util.Map;
 
 /** The metrics of this replica manager's outbox. {@code docs/metrics.md} explains each metric. */
 public final class OutboxMetrics {
-  private final Map<Task.Kind, Map<Attempt.Outcome, Counter>> tries = new EnumMap<>(Task.Kind.class);
+  private final Map<Task.Kind, Map<Attempt.Outcome, Counter>> tries =
+      new EnumMap<>(Task.Kind.class);
   private volatile long overdueMillis;
 
   public OutboxMetrics(ProcessMetrics metrics) {

@@ -1,13 +1,13 @@
 package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.ActionPerformers;
 import grapevine.ordering.outbox.Task;
+import grapevine.ordering.state.CommittedStateSource;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Runs each outbox action on its own thread, so that a slow receiver does not delay other actions. The outbox limits the number of concurrent actions. Payments share one connection to the database, and all other actions
- * another, so no customer waits behind a crowd of webhooks.
+ * Runs each outbox action on its own thread, so that a slow receiver does not delay other actions.
+ * The outbox limits the number of concurrent actions. Payments share one connection to the
+ * database, and all other actions another, so no customer waits behind a crowd of webhooks.
  */
 public final class PerformerThreads implements AutoCloseable {
   private static final long IDLE_SECONDS = 30;
@@ -36,7 +37,10 @@ public final class PerformerThreads implements AutoCloseable {
    * @param readers opens one each time; they are closed with this
    */
   public PerformerThreads(
-      String process, ActionPerformers performers, Supplier<CommittedStateSource> readers, HostClock clock) {
+      String process,
+      ActionPerformers performers,
+      Supplier<CommittedStateSource> readers,
+      HostClock clock) {
     this.performers = performers;
     this.ofPayments = new SynchronizedReader(readers.get());
     this.ofOthers = new SynchronizedReader(readers.get());

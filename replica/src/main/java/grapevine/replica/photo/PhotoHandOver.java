@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Gives the other members every photo that they lack, before this member leaves. Unused photos are included, because a restaurant owner may have uploaded them a moment ago. Thread-safe.
+ * Gives the other members every photo that they lack, before this member leaves. Unused photos are
+ * included, because a restaurant owner may have uploaded them a moment ago. Thread-safe.
  */
 public record PhotoHandOver(
     LocalPhotoStore photos, PhotoClient client, Supplier<List<URI>> peers, Executor executor) {

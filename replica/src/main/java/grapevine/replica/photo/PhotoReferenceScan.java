@@ -24,7 +24,8 @@ record PhotoReferenceScan(QueryReader reader) implements AutoCloseable {
       return List.of();
     }
     return Stream.concat(
-            row.as(SetShopBranding.class).stream().flatMap(look -> Stream.of(look.logo(), look.cover())),
+            row.as(SetShopBranding.class).stream()
+                .flatMap(look -> Stream.of(look.logo(), look.cover())),
             row.as(SetDishPhoto.class).stream().map(SetDishPhoto::photo))
         .filter(Objects::nonNull)
         .toList();

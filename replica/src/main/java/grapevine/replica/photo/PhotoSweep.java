@@ -18,8 +18,10 @@ import org.slf4j.LoggerFactory;
  * The job {@code photo-sweep}. Once an hour it checks one folder of files against their hashes,
  * records which photos are missing, and deletes photos that have been unused for a week of sweeps.
  *
- * <p>The job counts sweeps instead of reading a clock, so neither a clock jump nor a long downtime causes a photo to be deleted. A sweep counts only while this member keeps up with all others, because an update that
- * it lacks may use a photo. The counts are kept in a file, so that restarts do not reset them.
+ * <p>The job counts sweeps instead of reading a clock, so neither a clock jump nor a long downtime
+ * causes a photo to be deleted. A sweep counts only while this member keeps up with all others,
+ * because an update that it lacks may use a photo. The counts are kept in a file, so that restarts
+ * do not reset them.
  */
 public final class PhotoSweep {
   public static final Duration PAUSE = Duration.ofHours(1);
@@ -95,7 +97,10 @@ public final class PhotoSweep {
         folder = Math.floorMod(notes.folder(), PhotoFiles.FOLDERS);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot read {}, so the waiting time before unused photos are deleted starts again: {}", notesFile, e.toString());
+      LOG.warn(
+          "cannot read {}, so the waiting time before unused photos are deleted starts again: {}",
+          notesFile,
+          e.toString());
     }
   }
 }

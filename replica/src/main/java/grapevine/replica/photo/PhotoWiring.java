@@ -20,7 +20,11 @@ public final class PhotoWiring implements AutoCloseable {
   private final PhotoSweep sweep;
 
   public PhotoWiring(
-      Path data, ReplicaDatabase database, DiskSpaceMonitor space, PhotoPeers peers, ClusterTls tls) {
+      Path data,
+      ReplicaDatabase database,
+      DiskSpaceMonitor space,
+      PhotoPeers peers,
+      ClusterTls tls) {
     this.peers = peers;
     PhotoFiles files = new PhotoFiles(data);
     scan = new PhotoReferenceScan(database.newReader());

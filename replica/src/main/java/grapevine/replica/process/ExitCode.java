@@ -1,8 +1,8 @@
 package grapevine.replica.process;
 
 /**
- * The exit codes of the replica manager process, for scripts and operators. The numbers are documented and never change
- * their meaning.
+ * The exit codes of the replica manager process, for scripts and operators. The numbers are
+ * documented and never change their meaning.
  */
 public enum ExitCode {
   STOPPED(0),

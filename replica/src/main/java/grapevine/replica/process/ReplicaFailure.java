@@ -22,7 +22,8 @@ public final class ReplicaFailure extends RuntimeException {
         ExitCode.STORAGE_FAILED,
         "there is not enough disk space for "
             + data
-            + ", or its owner's quota is used up: free some space, or enlarge the disk or " + "quota, then restart",
+            + ", or its owner's quota is used up: free some space, or enlarge the disk or "
+            + "quota, then restart",
         null);
   }
 

@@ -6,7 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for a stopping thread with a timeout, so that a hung disk cannot block the shutdown of the process.
+ * Waits for a stopping thread with a timeout, so that a hung disk cannot block the shutdown of the
+ * process.
  */
 public final class ShutdownWait {
   private static final long WAIT_MILLIS = 10_000;

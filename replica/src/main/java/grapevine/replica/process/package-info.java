@@ -1,2 +1,5 @@
-/** Types that all parts of the replica manager process share: configuration, failures, exit codes and shutdown. */
+/**
+ * Types that all parts of the replica manager process share: configuration, failures, exit codes
+ * and shutdown.
+ */
 package grapevine.replica.process;

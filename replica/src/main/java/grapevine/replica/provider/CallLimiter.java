@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a call to one provider may be made, and records the results of earlier calls. Thread-safe. It
- * takes the time from the given clock and never waits itself.
+ * Decides whether a call to one provider may be made, and records the results of earlier calls.
+ * Thread-safe. It takes the time from the given clock and never waits itself.
  */
 final class CallLimiter {
   private static final Logger LOG = LoggerFactory.getLogger(CallLimiter.class);
@@ -148,7 +148,8 @@ final class CallLimiter {
     if (failure == FailureReason.REFUSED && limits.stopsWhenRefused() && !isStopped) {
       isStopped = true;
       LOG.error(
-          "{} rejects this process's requests, so no more are sent. Check the " + "provider's usage policy (it often requires --contact), then restart",
+          "{} rejects this process's requests, so no more are sent. Check the "
+              + "provider's usage policy (it often requires --contact), then restart",
           provider);
     }
   }

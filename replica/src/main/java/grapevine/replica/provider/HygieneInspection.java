@@ -7,4 +7,5 @@ import grapevine.ordering.places.HygieneRating;
  *
  * @param place null when it is not published, as for caterers who work at home
  */
-public record HygieneInspection(long fhrsId, String name, HygieneRating rating, Coordinates place) {}
+public record HygieneInspection(
+    long fhrsId, String name, HygieneRating rating, Coordinates place) {}

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.Tile;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderTransport.Answer;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -61,7 +61,8 @@ public record HygieneRatingsClient(ProviderClient line, HttpUrl base, Clock cloc
       isTruncated |= pages > PAGES_MAX;
     }
     return new Found<>(
-        new AreaHygieneRatings(tile, List.copyOf(inspections.values()), isTruncated, clock.millis()));
+        new AreaHygieneRatings(
+            tile, List.copyOf(inspections.values()), isTruncated, clock.millis()));
   }
 
   public ProviderResult<HygieneInspection> inspection(long fhrsId) {
@@ -125,8 +126,10 @@ public record HygieneRatingsClient(ProviderClient line, HttpUrl base, Clock cloc
         new HygieneInspection(
             id.longValue(),
             ProviderJsonFields.text(establishment, "BusinessName", Bounds.NAME_CHARS),
-            new HygieneRating(value, date(ProviderJsonFields.text(establishment, "RatingDate", DATE_CHARS))),
-            ProviderJsonFields.place(geocode.path("latitude"), geocode.path("longitude")).orElse(null)));
+            new HygieneRating(
+                value, date(ProviderJsonFields.text(establishment, "RatingDate", DATE_CHARS))),
+            ProviderJsonFields.place(geocode.path("latitude"), geocode.path("longitude"))
+                .orElse(null)));
   }
 
   private static String date(String text) {

@@ -76,7 +76,8 @@ record OsmElement(JsonNode element) {
     List<String> cuisines = new ArrayList<>();
     for (String part : tag("cuisine").split(";", -1)) {
       // Write cuisines as the built-in catalogue does: fish_and_chips.
-      String cuisine = TextSanitizer.of(part, CUISINE_CHARS).toLowerCase(Locale.ROOT).replace(' ', '_');
+      String cuisine =
+          TextSanitizer.of(part, CUISINE_CHARS).toLowerCase(Locale.ROOT).replace(' ', '_');
       if (!cuisine.isEmpty() && !cuisines.contains(cuisine) && cuisines.size() < CUISINES_MAX) {
         cuisines.add(cuisine);
       }

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /**
  * Turns OpenStreetMap's <a
  * href="https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification">opening_hours</a> into
- * the hours of an ordinary week. If any part of the tag cannot be interpreted with certainty, the whole week's hours are treated as unknown.
+ * the hours of an ordinary week. If any part of the tag cannot be interpreted with certainty, the
+ * whole week's hours are treated as unknown.
  */
 final class OsmHours {
   /** The map's own limit. A text of this length has probably lost its end. */

@@ -1,7 +1,7 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OpeningHours;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,7 +7,10 @@ import ch.poole.openinghoursparser.Month;
 import ch.poole.openinghoursparser.Rule;
 import java.util.List;
 
-/** Distinguishes OpenStreetMap opening-hours rules for special days, such as holidays, from the regular weekly rules. */
+/**
+ * Distinguishes OpenStreetMap opening-hours rules for special days, such as holidays, from the
+ * regular weekly rules.
+ */
 final class OsmSpecialDays {
   /** A rule for longer than this is for a season, and then no week is ordinary. */
   private static final int DAYS_MAX = 14;

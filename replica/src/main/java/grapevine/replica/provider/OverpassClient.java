@@ -3,9 +3,9 @@ package grapevine.replica.provider;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderTransport.Answer;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -25,7 +25,8 @@ import okhttp3.Request;
 
 /**
  * OpenStreetMap through the <a href="https://wiki.openstreetmap.org/wiki/Overpass_API">Overpass
- * API</a>. A response is used only if it is complete (it has no {@code remark}) and the server's map data is recent.
+ * API</a>. A response is used only if it is complete (it has no {@code remark}) and the server's
+ * map data is recent.
  *
  * <p>Calls block for up to 30 seconds. Only one call is possible at a time, and calls must be ten
  * seconds apart. So call this client only from a background thread.
@@ -115,7 +116,8 @@ public record OverpassClient(ProviderClient line, HttpUrl interpreter, Clock clo
   private static Optional<Instant> mapAsOf(JsonNode body) {
     try {
       return Optional.of(
-          Instant.parse(ProviderJsonFields.text(body.path("osm3s"), "timestamp_osm_base", TIMESTAMP_CHARS)));
+          Instant.parse(
+              ProviderJsonFields.text(body.path("osm3s"), "timestamp_osm_base", TIMESTAMP_CHARS)));
     } catch (DateTimeException e) {
       return Optional.empty();
     }

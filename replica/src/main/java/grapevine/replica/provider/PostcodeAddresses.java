@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Some of the addresses that OpenStreetMap lists for a postcode, and their centre point. The addresses are shown as suggestions. The centre point is used as the postcode's position while postcodes.io is down.
+ * Some of the addresses that OpenStreetMap lists for a postcode, and their centre point. The
+ * addresses are shown as suggestions. The centre point is used as the postcode's position while
+ * postcodes.io is down.
  */
 public record PostcodeAddresses(
     Postcode postcode, Coordinates middle, List<Address> addresses, long fetchedAtMillis) {

@@ -2,9 +2,9 @@ package grapevine.replica.provider;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.places.Postcode;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderTransport.Answer;
 import java.time.Clock;
 import java.util.Optional;
@@ -13,7 +13,8 @@ import okhttp3.Request;
 
 /**
  * <a href="https://postcodes.io/docs">postcodes.io</a>: {@code GET /postcodes/{postcode}}.
- * Malformed, unknown and retired postcodes all get a 404. The response body distinguishes these three cases.
+ * Malformed, unknown and retired postcodes all get a 404. The response body distinguishes these
+ * three cases.
  *
  * <p>Finds the place of a postcode. Blocks for up to two seconds, so never call it on the core's
  * thread.

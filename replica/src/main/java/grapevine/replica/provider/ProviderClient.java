@@ -10,9 +10,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import okhttp3.Request;
 
-/** Sends a request to one external API within its rate limits, and retries once if the failure may be temporary. */
+/**
+ * Sends a request to one external API within its rate limits, and retries once if the failure may
+ * be temporary.
+ */
 record ProviderClient(
-    boolean isOffline, ProviderLimits limits, CallLimiter limiter, ProviderTransport transport, Sleeper pause) {
+    boolean isOffline,
+    ProviderLimits limits,
+    CallLimiter limiter,
+    ProviderTransport transport,
+    Sleeper pause) {
   /** A second attempt is made only if at least this much time is left. */
   private static final long ATTEMPT_MIN_MILLIS = 100;
 

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads single fields from the JSON responses of external APIs. For any input, the result is either empty or a value within fixed limits.
+ * Reads single fields from the JSON responses of external APIs. For any input, the result is either
+ * empty or a value within fixed limits.
  */
 final class ProviderJsonFields {
   private static final Pattern DEGREES = Pattern.compile("-?[0-9]{1,3}(\\.[0-9]{1,15})?");

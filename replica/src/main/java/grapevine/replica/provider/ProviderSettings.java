@@ -67,7 +67,8 @@ public record ProviderSettings(
       return url;
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          option + " must consist of http:// or https://, a host and a path, not '" + text + "'", e);
+          option + " must consist of http:// or https://, a host and a path, not '" + text + "'",
+          e);
     }
   }
 

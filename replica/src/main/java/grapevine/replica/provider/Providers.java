@@ -10,7 +10,9 @@ import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
 /**
- * The clients of the three external APIs, each with its own rate limits. Calls block and never throw. A call to an API that the configured mode disables fails immediately, without sending a request.
+ * The clients of the three external APIs, each with its own rate limits. Calls block and never
+ * throw. A call to an API that the configured mode disables fails immediately, without sending a
+ * request.
  */
 public final class Providers implements AutoCloseable {
   private final OkHttpClient http;
@@ -23,7 +25,11 @@ public final class Providers implements AutoCloseable {
     this(settings, clock, Thread::sleep, limits -> limits);
   }
 
-  Providers(ProviderSettings settings, Clock clock, Sleeper pause, UnaryOperator<ProviderLimits> adjustment) {
+  Providers(
+      ProviderSettings settings,
+      Clock clock,
+      Sleeper pause,
+      UnaryOperator<ProviderLimits> adjustment) {
     http = client(settings.mode());
     for (ProviderId provider : ProviderId.values()) {
       OpenDataMode mode = settings.mode();
@@ -41,8 +47,10 @@ public final class Providers implements AutoCloseable {
     postcodes =
         new PostcodesIoClient(
             lines.get(ProviderId.POSTCODES_IO), HttpUrl.get(settings.postcodes()), clock);
-    map = new OverpassClient(lines.get(ProviderId.OVERPASS), HttpUrl.get(settings.overpass()), clock);
-    hygiene = new HygieneRatingsClient(lines.get(ProviderId.FSA), HttpUrl.get(settings.fsa()), clock);
+    map =
+        new OverpassClient(lines.get(ProviderId.OVERPASS), HttpUrl.get(settings.overpass()), clock);
+    hygiene =
+        new HygieneRatingsClient(lines.get(ProviderId.FSA), HttpUrl.get(settings.fsa()), clock);
   }
 
   private static OkHttpClient client(OpenDataMode mode) {

@@ -39,7 +39,8 @@ public record RatedRestaurant(OsmRestaurant restaurant, Long fhrsId, HygieneRati
     return joined;
   }
 
-  private static RatedRestaurant join(OsmRestaurant restaurant, TreeMap<Long, HygieneInspection> byId) {
+  private static RatedRestaurant join(
+      OsmRestaurant restaurant, TreeMap<Long, HygieneInspection> byId) {
     for (Long fhrsId : restaurant.fhrsIds()) {
       HygieneRating rating = ratingOf(fhrsId, restaurant.place(), byId);
       if (rating != null) {

@@ -1,13 +1,13 @@
 package grapevine.replica.push;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.notifications.NotificationType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -17,7 +17,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * The content of a push notification, which {@code service-worker.js} displays. Anybody nearby can read a lock screen, so a notification never contains a customer's name, address or notes. A browser may still run the service worker of an earlier release.
+ * The content of a push notification, which {@code service-worker.js} displays. Anybody nearby can
+ * read a lock screen, so a notification never contains a customer's name, address or notes. A
+ * browser may still run the service worker of an earlier release.
  *
  * @param path of the page that a tap opens
  * @param tag a message replaces an earlier one with the same tag, also while that waits at the push

@@ -4,16 +4,16 @@ import com.interaso.webpush.VapidKeys;
 import com.interaso.webpush.WebPush;
 import grapevine.common.Json;
 import grapevine.common.tls.VapidKey;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
-import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
-import grapevine.ordering.outbox.ActionPerformer;
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationReader;
+import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.replica.outside.SsrfSafeHttpClient;
 import grapevine.replica.provider.RetryAfter;
@@ -28,7 +28,9 @@ import okhttp3.Headers;
 import okhttp3.RequestBody;
 
 /**
- * Makes one attempt to send a push notification. Push URLs come from users, so each request passes the same address checks as a webhook. The note on each attempt is stored, so it never contains the push URL.
+ * Makes one attempt to send a push notification. Push URLs come from users, so each request passes
+ * the same address checks as a webhook. The note on each attempt is stored, so it never contains
+ * the push URL.
  */
 public final class PushPerformer implements ActionPerformer {
   /** The waits between the tries. News of food is soon worthless. */
@@ -50,7 +52,8 @@ public final class PushPerformer implements ActionPerformer {
   }
 
   /** What one state says about a message. */
-  private record PreparedPush(NotificationReader.Push push, List<String> exceptions, String contact) {}
+  private record PreparedPush(
+      NotificationReader.Push push, List<String> exceptions, String contact) {}
 
   @Override
   public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {

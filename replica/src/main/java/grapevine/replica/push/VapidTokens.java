@@ -6,8 +6,8 @@ import grapevine.common.Caches;
 import java.time.Duration;
 
 /**
- * Caches the VAPID token for each push service (RFC 8292), because Apple wants a new one at most once an
- * hour. Thread-safe.
+ * Caches the VAPID token for each push service (RFC 8292), because Apple wants a new one at most
+ * once an hour. Thread-safe.
  */
 final class VapidTokens {
   /** Push services refuse a token that lasts more than a day. */

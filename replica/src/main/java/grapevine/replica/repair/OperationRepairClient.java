@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other replica managers for operations whose rows are damaged here. Each call blocks until the response arrives.
- * Used by one thread.
+ * Asks the other replica managers for operations whose rows are damaged here. Each call blocks
+ * until the response arrives. Used by one thread.
  */
 public final class OperationRepairClient {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(2);

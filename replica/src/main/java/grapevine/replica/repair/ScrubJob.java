@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Continuously checks all database rows at a low rate, and starts the repair of damaged rows. An operation that cannot be
- * repaired here is fetched from a peer. The log is written again from the core's memory. Damage
- * that a query has found is handled first.
+ * Continuously checks all database rows at a low rate, and starts the repair of damaged rows. An
+ * operation that cannot be repaired here is fetched from a peer. The log is written again from the
+ * core's memory. Damage that a query has found is handled first.
  */
 public final class ScrubJob {
   public static final Duration PAUSE = Duration.ofSeconds(1);

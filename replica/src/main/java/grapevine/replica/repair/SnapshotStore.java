@@ -143,7 +143,8 @@ public final class SnapshotStore {
       Files.deleteIfExists(file);
       if (DiskFullCheck.isMissingFor(e) || DiskFullCheck.isMissingIn(directory, BUFFER_BYTES)) {
         throw new NoSpaceException(
-            "there was not enough disk space for a snapshot: free some space, or ask " + "another replica manager");
+            "there was not enough disk space for a snapshot: free some space, or ask "
+                + "another replica manager");
       }
       throw e;
     }

@@ -4,16 +4,19 @@ import grapevine.common.time.Scheduler;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.ReservationAdjustments;
-import grapevine.replica.input.PublishedCoreState;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.InternalUpdateSubmitter;
 import grapevine.replica.input.JobWakeups;
+import grapevine.replica.input.PublishedCoreState;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Releases the stock, vouchers and slots that an order has reserved, or reserves them again, when the order's status changes (invariant 31). A front end does this immediately for the orders that it ends. This job handles all other orders, such as expired ones. Every replica manager submits the adjustment, which is safe because the same update is applied only once.
+ * Releases the stock, vouchers and slots that an order has reserved, or reserves them again, when
+ * the order's status changes (invariant 31). A front end does this immediately for the orders that
+ * it ends. This job handles all other orders, such as expired ones. Every replica manager submits
+ * the adjustment, which is safe because the same update is applied only once.
  */
 public final class ReservationAdjustmentJob {
   private static final Duration PAUSE = Duration.ofMillis(250);
@@ -27,14 +30,16 @@ public final class ReservationAdjustmentJob {
   private final InternalUpdateSubmitter updates;
   private final ReservationAdjustments adjustments;
 
-  public ReservationAdjustmentJob(PublishedCoreState view, InputQueue queue, ReservationAdjustments adjustments) {
+  public ReservationAdjustmentJob(
+      PublishedCoreState view, InputQueue queue, ReservationAdjustments adjustments) {
     this.view = view;
     this.updates = new InternalUpdateSubmitter(queue);
     this.adjustments = adjustments;
   }
 
   public void start(Scheduler scheduler, JobWakeups wakeups) {
-    wakeups.on(IndexKeys.ofAdjustments(), scheduler.pace("reservations", Duration.ZERO, this::look));
+    wakeups.on(
+        IndexKeys.ofAdjustments(), scheduler.pace("reservations", Duration.ZERO, this::look));
   }
 
   private Duration look() throws InterruptedException {
@@ -56,7 +61,10 @@ public final class ReservationAdjustmentJob {
         }
       }
     } catch (RuntimeException e) {
-      LOG.error("cannot update the reservations of orders (stock, vouchers and slots) at the " + "moment: check the disk", e);
+      LOG.error(
+          "cannot update the reservations of orders (stock, vouchers and slots) at the "
+              + "moment: check the disk",
+          e);
     }
   }
 }

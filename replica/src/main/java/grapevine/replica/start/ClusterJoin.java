@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates the database of a new member (R17, R18): the others agree on the member, and it installs
- * a snapshot from one of them. The new member's incarnation is chosen once and kept in a file until the database
- * has it. A process that is killed while joining therefore continues with the same incarnation, and
- * leaves no unused member behind.
+ * a snapshot from one of them. The new member's incarnation is chosen once and kept in a file until
+ * the database has it. A process that is killed while joining therefore continues with the same
+ * incarnation, and leaves no unused member behind.
  */
 public final class ClusterJoin {
   public static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -152,7 +152,8 @@ public final class ClusterJoin {
             return;
           }
         } catch (MemberClient.RetiredException e) {
-          LOG.warn("{} was retired before it had finished joining: it joins as a new incarnation", me);
+          LOG.warn(
+              "{} was retired before it had finished joining: it joins as a new incarnation", me);
           Files.delete(configuration.data().resolve(WANTED));
           me = incarnation();
         }
@@ -166,7 +167,11 @@ public final class ClusterJoin {
     if (isNoRoom) {
       throw ReplicaFailure.noRoom(configuration.data());
     }
-    throw notJoined("no member accepted the request to join within " + patience.toSeconds() + " s: " + problems);
+    throw notJoined(
+        "no member accepted the request to join within "
+            + patience.toSeconds()
+            + " s: "
+            + problems);
   }
 
   private void requireReachable() {
@@ -174,7 +179,8 @@ public final class ClusterJoin {
       throw notJoined("no other member is known: name one with --join URL");
     }
     if (PeerAddresses.isWildcard(advertised)) {
-      throw notJoined("the other members need this member's address: set it with --advertise HOST:PORT");
+      throw notJoined(
+          "the other members need this member's address: set it with --advertise HOST:PORT");
     }
   }
 
@@ -225,7 +231,8 @@ public final class ClusterJoin {
   private static Map<String, HostPort> addresses(MembersPage agreed, URI answered) {
     TreeMap<String, HostPort> addresses = new TreeMap<>();
     for (MembersPage.Entry entry : agreed.members()) {
-      PeerAddresses.address(new Member(entry.id(), entry.state(), entry.address(), entry.since(), 0))
+      PeerAddresses.address(
+              new Member(entry.id(), entry.state(), entry.address(), entry.since(), 0))
           .ifPresent(address -> addresses.put(entry.name(), address));
     }
     addresses.putIfAbsent(agreed.name(), HostPort.of(answered));

@@ -112,7 +112,11 @@ public record DatabaseRecovery(
           e,
           new ReplicaFailure(
               ExitCode.STORAGE_FAILED,
-              "cannot use the data directory " + configuration.data() + ": " + e.getMessage() + "; check the disk",
+              "cannot use the data directory "
+                  + configuration.data()
+                  + ": "
+                  + e.getMessage()
+                  + "; check the disk",
               e));
     }
   }

@@ -4,7 +4,8 @@ import grapevine.protocol.ReplicaStatus;
 import java.util.ArrayDeque;
 
 /**
- * Measures load as the time that inputs wait for the event loop. The detector uses the <em>shortest</em> wait in a time window: a pause makes only one batch late, but constant overload
+ * Measures load as the time that inputs wait for the event loop. The detector uses the
+ * <em>shortest</em> wait in a time window: a pause makes only one batch late, but constant overload
  * makes every batch late. Thread-safe.
  */
 public final class OverloadDetector {

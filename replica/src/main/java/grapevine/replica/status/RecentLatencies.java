@@ -2,7 +2,10 @@ package grapevine.replica.status;
 
 import java.util.Arrays;
 
-/** The latencies of the most recent calls at this replica manager, from arrival to answer. Thread-safe. */
+/**
+ * The latencies of the most recent calls at this replica manager, from arrival to answer.
+ * Thread-safe.
+ */
 public final class RecentLatencies {
   private static final int KEPT = 1_024;
   private static final long RECENT_NANOS = 60_000_000_000L;

@@ -67,7 +67,8 @@ public final class ReplicaMetrics implements WriteListener {
             "grapevine.reader.wait", "how long the oldest query of a batch waited for a reader");
     commit = metrics.timer("grapevine.commit", "time to write and sync one commit");
     commitRecords = metrics.sizes("grapevine.commit.records", "records appended in one commit");
-    tableWrite = metrics.timer("grapevine.table.write", "time to write a batch of changes to the tables");
+    tableWrite =
+        metrics.timer("grapevine.table.write", "time to write a batch of changes to the tables");
     tableRows = metrics.counter("grapevine.table.rows", "rows written to the tables");
     scrubbed = metrics.counter("grapevine.scrubbed.rows", "rows checked for damage");
     String damaged = "rows found damaged";
@@ -79,7 +80,8 @@ public final class ReplicaMetrics implements WriteListener {
     gossipSent = new GossipCounters(metrics, "sent");
     gossipReceived = new GossipCounters(metrics, "received");
     diverged =
-        metrics.counter("grapevine.diverged", "peers that reached a different state from the same records");
+        metrics.counter(
+            "grapevine.diverged", "peers that reached a different state from the same records");
     proposed =
         metrics.counter(
             "grapevine.forced.proposals", "commands proposed here for the forced sequence");
@@ -92,7 +94,8 @@ public final class ReplicaMetrics implements WriteListener {
     GossipCounters(ProcessMetrics metrics, String direction) {
       this(
           metrics.counter("grapevine.gossip.messages", "gossip", "direction", direction),
-          metrics.counter("grapevine.gossip.records", "records in gossip messages", "direction", direction));
+          metrics.counter(
+              "grapevine.gossip.records", "records in gossip messages", "direction", direction));
     }
 
     void count(Gossip gossip) {

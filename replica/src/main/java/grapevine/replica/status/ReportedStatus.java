@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The status that this replica manager reports to front ends: the operator's override if there is one, otherwise the simulated status, otherwise the measured status. Calls its listener after each change, on the thread that made it.
- * Thread-safe.
+ * The status that this replica manager reports to front ends: the operator's override if there is
+ * one, otherwise the simulated status, otherwise the measured status. Calls its listener after each
+ * change, on the thread that made it. Thread-safe.
  */
 public final class ReportedStatus {
   private static final Logger LOG = LoggerFactory.getLogger(ReportedStatus.class);

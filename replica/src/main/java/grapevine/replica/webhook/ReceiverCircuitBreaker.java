@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Remembers which webhook receivers are down or have asked for a pause, so that their deliveries cost no
- * thread, no call and no read of an order. Each member tracks the receivers independently. Thread-safe.
+ * Remembers which webhook receivers are down or have asked for a pause, so that their deliveries
+ * cost no thread, no call and no read of an order. Each member tracks the receivers independently.
+ * Thread-safe.
  */
 final class ReceiverCircuitBreaker {
   static final int FAILURES_MAX = 5;
@@ -42,7 +43,8 @@ final class ReceiverCircuitBreaker {
    * @param pauseMillis what it has asked for; 0 if nothing
    */
   synchronized void failed(String receiver, long pauseMillis, long nowMillis) {
-    ReceiverState before = Objects.requireNonNullElse(silences.get(receiver), new ReceiverState(0, 0));
+    ReceiverState before =
+        Objects.requireNonNullElse(silences.get(receiver), new ReceiverState(0, 0));
     int failures = Math.min(FAILURES_MAX, before.failures + 1);
     long pause = Math.max(pauseMillis, failures == FAILURES_MAX ? PROBE_MILLIS : 0);
     long untilMillis = pause == 0 ? 0 : nowMillis + pause;

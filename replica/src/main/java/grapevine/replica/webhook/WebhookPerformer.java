@@ -3,13 +3,13 @@ package grapevine.replica.webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import grapevine.common.Json;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
@@ -55,7 +55,8 @@ public final class WebhookPerformer implements ActionPerformer {
   }
 
   /** What one state says about a delivery. Either it ends without a call, or it has a body. */
-  private record PreparedRequest(Attempt ending, String url, List<String> exceptions, WebhookBody body) {
+  private record PreparedRequest(
+      Attempt ending, String url, List<String> exceptions, WebhookBody body) {
     static PreparedRequest unsent(Attempt ending) {
       return new PreparedRequest(ending, null, List.of(), null);
     }
@@ -65,7 +66,8 @@ public final class WebhookPerformer implements ActionPerformer {
   public Attempt perform(Action action, CommittedStateSource states, long nowMillis) {
     long admittedAtMillis =
         isAlwaysTried(action) ? nowMillis : silent.admit(action.task().receiver(), nowMillis);
-    PreparedRequest letter = states.newest(state -> read(action, admittedAtMillis, state, nowMillis));
+    PreparedRequest letter =
+        states.newest(state -> read(action, admittedAtMillis, state, nowMillis));
     if (letter.ending != null) {
       return letter.ending;
     }
@@ -96,7 +98,8 @@ public final class WebhookPerformer implements ActionPerformer {
   }
 
   /** The owner and the order come from one state, so no former owner sees a later change. */
-  private PreparedRequest read(Action action, long admittedAtMillis, CommittedState state, long nowMillis)
+  private PreparedRequest read(
+      Action action, long admittedAtMillis, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     WebhookFacts<CommittedState.Outdated> facts = WebhookFacts.in(state);
     Optional<Webhook> webhook = facts.find(action.task().receiver());

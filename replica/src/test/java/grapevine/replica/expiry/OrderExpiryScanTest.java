@@ -6,13 +6,13 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.UnansweredOrders;
@@ -96,7 +96,8 @@ class OrderExpiryScanTest {
     String accepted = place("a", NOW);
     place("old", NOW + AGE + 5 - OrderExpiryScan.LOOK_BACK_MILLIS - 10);
     answer(accepted, OrderCommandKind.ACCEPT);
-    assertThat(expiredBy(new OrderExpiryScan(orders, true), MEMBERS.get(0), NOW + 2 * AGE)).isEmpty();
+    assertThat(expiredBy(new OrderExpiryScan(orders, true), MEMBERS.get(0), NOW + 2 * AGE))
+        .isEmpty();
   }
 
   @Test
@@ -142,7 +143,8 @@ class OrderExpiryScanTest {
     place("a", NOW);
     long late = NOW + AGE + OrderExpiryScan.GRACE_MILLIS;
     Update one = step(new OrderExpiryScan(orders, true), MEMBERS.get(0), late).updates().get(0);
-    Update other = step(new OrderExpiryScan(orders, true), MEMBERS.get(1), late + 7).updates().get(0);
+    Update other =
+        step(new OrderExpiryScan(orders, true), MEMBERS.get(1), late + 7).updates().get(0);
     assertThat(other.callId()).isEqualTo(one.callId());
     assertThat(other.requestHash()).isEqualTo(one.requestHash());
     assertThat(other.operation()).isEqualTo(one.operation());
@@ -174,7 +176,8 @@ class OrderExpiryScanTest {
     return List.copyOf(expired);
   }
 
-  private static OrderExpiryScan.ScanResult step(OrderExpiryScan scan, MemberId member, long nowMillis) {
+  private static OrderExpiryScan.ScanResult step(
+      OrderExpiryScan scan, MemberId member, long nowMillis) {
     List<Member> members =
         MEMBERS.stream().map(id -> new Member(id, Member.State.ACTIVE, "", 0, 0)).toList();
     OrderExpiryScan.ScanResult step = scan.step(report(member, members), nowMillis);

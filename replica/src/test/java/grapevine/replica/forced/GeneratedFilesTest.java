@@ -102,6 +102,7 @@ class GeneratedFilesTest {
         .drive(
             text -> RaftPeerIds.member(RaftPeerId.valueOf(text)),
             IllegalArgumentException.class,
-            (text, member) -> assertThat(RaftPeerIds.member(RaftPeerIds.id(member))).isEqualTo(member));
+            (text, member) ->
+                assertThat(RaftPeerIds.member(RaftPeerIds.id(member))).isEqualTo(member));
   }
 }

@@ -8,8 +8,8 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.input.InFlightCalls;
 import grapevine.replica.input.InputQueue;
-import grapevine.replica.status.ReplicaMetrics;
 import grapevine.replica.status.OverloadDetector;
+import grapevine.replica.status.ReplicaMetrics;
 import org.junit.jupiter.api.Test;
 
 /** The bounds of the queue before the readers, which never begin to read here. */

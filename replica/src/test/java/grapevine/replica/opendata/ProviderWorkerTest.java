@@ -1,6 +1,5 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.places.PlaceQuery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,14 +8,15 @@ import grapevine.common.time.HostClock;
 import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
-import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.OpenDataRequests;
 import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.OpenDataUpdate.AreaLoaded;
 import grapevine.ordering.places.OpenDataUpdate.AreaRequested;
-import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
 import grapevine.ordering.places.OpenDataUpdate.DataRequest;
-import grapevine.ordering.places.OpenDataMode;
-import grapevine.ordering.places.OpenDataRequests;
+import grapevine.ordering.places.OpenDataUpdate.RestaurantFound;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;

@@ -5,9 +5,9 @@ import static grapevine.replica.provider.TestProviders.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.replica.provider.PostcodeAddresses.Address;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;

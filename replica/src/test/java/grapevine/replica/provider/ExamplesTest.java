@@ -8,10 +8,10 @@ import grapevine.ordering.places.HygieneRating;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import grapevine.replica.provider.OsmRestaurant.Availability;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -138,7 +138,8 @@ class ExamplesTest {
         test.server.enqueue(first.response(manyPages).build());
       }
       test.serve("fsa/establishments_200_takeaway.json");
-      Found<AreaHygieneRatings> found = (Found<AreaHygieneRatings>) test.providers.hygiene().near(TILE);
+      Found<AreaHygieneRatings> found =
+          (Found<AreaHygieneRatings>) test.providers.hygiene().near(TILE);
       assertThat(found.value().inspections()).hasSize(5);
       assertThat(found.value().isTruncated()).isTrue();
       assertThat(sent(test).getTarget()).isEqualTo(page(1, 1));
@@ -163,7 +164,8 @@ class ExamplesTest {
     try (TestProviders test = new TestProviders()) {
       Example outcode = Example.of("postcodes.io/outcode_404.json");
       test.server.enqueue(outcode.response("{}").build());
-      assertThat(test.providers.hygiene().inspection(1)).isEqualTo(new NotFound<>(NotFoundReason.UNKNOWN));
+      assertThat(test.providers.hygiene().inspection(1))
+          .isEqualTo(new NotFound<>(NotFoundReason.UNKNOWN));
       test.serve("fsa/establishment_200.json");
       assertThat(test.providers.hygiene().inspection(1)).isEqualTo(failed(FailureReason.MALFORMED));
     }

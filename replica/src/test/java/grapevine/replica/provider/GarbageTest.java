@@ -106,7 +106,8 @@ class GarbageTest {
         limits.bodyBytes(),
         ProviderLimits.Retry.NEVER,
         new ProviderLimits.RateLimit(0, 1, 0, 1, ROUNDS),
-        new ProviderLimits.CircuitBreakerSettings(2 * ROUNDS, 0, limits.breaking().open(), limits.breaking().openMax()),
+        new ProviderLimits.CircuitBreakerSettings(
+            2 * ROUNDS, 0, limits.breaking().open(), limits.breaking().openMax()),
         false);
   }
 }

@@ -6,13 +6,13 @@ import static grapevine.replica.provider.ProviderId.POSTCODES_IO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.Postcode;
 import grapevine.replica.provider.ProviderHealth.State;
-import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotFound;
+import grapevine.replica.provider.ProviderResult.NotFoundReason;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.OptionalLong;

@@ -52,7 +52,8 @@ class RatedRestaurantTest {
 
   private static RatedRestaurant joinedWith(List<Long> fhrsIds, HygieneInspection... ratings) {
     OsmRestaurant restaurant =
-        new OsmRestaurant("node/1", "One", HERE, List.of(), "", Availability.YES, Availability.NO, fhrsIds);
+        new OsmRestaurant(
+            "node/1", "One", HERE, List.of(), "", Availability.YES, Availability.NO, fhrsIds);
     List<RatedRestaurant> joined = RatedRestaurant.join(List.of(restaurant), List.of(ratings));
     assertThat(joined).hasSize(1);
     assertThat(joined.get(0).restaurant()).isEqualTo(restaurant);

@@ -1,8 +1,8 @@
 package grapevine.replica.provider;
 
 import grapevine.common.port.HeldPort;
-import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Tile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +52,9 @@ public final class TestProviders implements AutoCloseable {
         Duration.ofMillis(300),
         Duration.ofMillis(300),
         limits.bodyBytes(),
-        limits.retry().isWanted() ? new ProviderLimits.Retry(true, 10, 20) : ProviderLimits.Retry.NEVER,
+        limits.retry().isWanted()
+            ? new ProviderLimits.Retry(true, 10, 20)
+            : ProviderLimits.Retry.NEVER,
         limits.pace(),
         limits.breaking(),
         limits.stopsWhenRefused());

@@ -8,12 +8,12 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.notifications.NotificationType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,8 @@ class PushMessageTest {
   @Test
   void a_refusal_gives_its_reason_and_opens_the_order() {
     Order order =
-        order("Roma").after(OrderStatus.REJECTED, List.of(event(NotificationType.REJECTED, "No gas")));
+        order("Roma")
+            .after(OrderStatus.REJECTED, List.of(event(NotificationType.REJECTED, "No gas")));
 
     assertThat(PushMessage.of(NotificationType.REJECTED, order, NOW))
         .extracting(PushMessage::title, PushMessage::body, PushMessage::path)
@@ -56,7 +57,8 @@ class PushMessageTest {
   @Test
   void a_refusal_names_the_one_that_has_won() {
     Order order =
-        order("Roma").after(OrderStatus.REJECTED, List.of(event(NotificationType.REJECTED, "No gas")));
+        order("Roma")
+            .after(OrderStatus.REJECTED, List.of(event(NotificationType.REJECTED, "No gas")));
 
     assertThat(PushMessage.of(NotificationType.EXPIRED, order, NOW))
         .isEqualTo(PushMessage.of(NotificationType.REJECTED, order, NOW));
@@ -75,7 +77,8 @@ class PushMessageTest {
     assertThat(PushMessage.of(NotificationType.NEW_ORDER, order("Roma"), NOW))
         .extracting(PushMessage::title, PushMessage::path)
         .containsExactly("New order " + OrderNumber.of(ID), "/kitchen#/inbox/r1");
-    assertThat(PushMessage.of(NotificationType.OFFER, order("Roma"), NOW).path()).isEqualTo("/courier#/");
+    assertThat(PushMessage.of(NotificationType.OFFER, order("Roma"), NOW).path())
+        .isEqualTo("/courier#/");
   }
 
   @Test
@@ -86,8 +89,10 @@ class PushMessageTest {
   }
 
   private static String accepted(String day, Boolean travelUnknown) {
-    ArrivalEstimate arrival = new ArrivalEstimate(day + "T17:30:00Z", day + "T17:45:00Z", 20, 10, travelUnknown);
-    return PushMessage.of(NotificationType.ACCEPTED, order("Roma").withArrival(arrival), NOW).body();
+    ArrivalEstimate arrival =
+        new ArrivalEstimate(day + "T17:30:00Z", day + "T17:45:00Z", 20, 10, travelUnknown);
+    return PushMessage.of(NotificationType.ACCEPTED, order("Roma").withArrival(arrival), NOW)
+        .body();
   }
 
   private static Order.Event event(NotificationType occasion, String reason) {

@@ -13,14 +13,14 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.notifications.NotificationType;
-import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.protocol.CallId;
 import grapevine.replica.StateInMemory;
@@ -123,7 +123,8 @@ class PushPerformerTest {
   void another_refusal_ends_the_message_but_not_the_subscription(int status) {
     service.answer(request -> Till.status(status).addHeader("Location", "/other").build());
 
-    assertThat(perform(NotificationType.PLACED, 0)).isEqualTo(Attempt.givenUp("Answered " + status + "."));
+    assertThat(perform(NotificationType.PLACED, 0))
+        .isEqualTo(Attempt.givenUp("Answered " + status + "."));
     assertThat(service.requests).hasSize(1);
   }
 

@@ -16,7 +16,10 @@ import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** {@code OutboundDestinationTest} has the ranges of addresses. Every URL here leads to the test's port. */
+/**
+ * {@code OutboundDestinationTest} has the ranges of addresses. Every URL here leads to the test's
+ * port.
+ */
 class GuardedClientTest {
   @AutoClose private final Till till = new Till();
   @AutoClose private SsrfSafeHttpClient client = till.client();

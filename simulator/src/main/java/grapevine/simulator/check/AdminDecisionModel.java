@@ -5,19 +5,19 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.Employee;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.OneTimeLink;
-import grapevine.ordering.accounts.AccountPermissions;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetStaffRole;
-import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
@@ -42,7 +42,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A reference model of the administrative decisions for one restaurant whose staff are couriers (invariant 33). It follows the forced sequence and predicts the result of each decision about a link, job, approval, password, setting or voucher. It also predicts what queries must return afterwards. It shares no code with the real decisions. */
+/**
+ * A reference model of the administrative decisions for one restaurant whose staff are couriers
+ * (invariant 33). It follows the forced sequence and predicts the result of each decision about a
+ * link, job, approval, password, setting or voucher. It also predicts what queries must return
+ * afterwards. It shares no code with the real decisions.
+ */
 public final class AdminDecisionModel implements Probe {
   public static final String NAME = "office";
   public static final String RESTAURANT = "takeaway";
@@ -92,7 +97,10 @@ public final class AdminDecisionModel implements Probe {
     return marks;
   }
 
-  /** One decision of each call id is enough, because {@link ForcedSequenceChecker} compares the others. */
+  /**
+   * One decision of each call id is enough, because {@link ForcedSequenceChecker} compares the
+   * others.
+   */
   @Override
   public void decided(MemberId replica, LogRecord record, Value.Decision decision) {
     if (!decided.add(record.callId())) {
@@ -122,7 +130,8 @@ public final class AdminDecisionModel implements Probe {
     } else if (operation instanceof IssueLink issue) {
       links.put(issue.linkId(), issue.link());
     } else if (operation instanceof SetStaffRole set) {
-      countIf(set.job() == null && people.get(set.accountId()).job != null, CoverageMark.JOB_REMOVED);
+      countIf(
+          set.job() == null && people.get(set.accountId()).job != null, CoverageMark.JOB_REMOVED);
       people.get(set.accountId()).job = set.job();
     } else if (operation instanceof ApproveCourier approve) {
       countIf(!approve.approved(), CoverageMark.APPROVAL_WITHDRAWN);
@@ -185,7 +194,10 @@ public final class AdminDecisionModel implements Probe {
       person.passwordTurn++;
       person.isSessionEnded = !SESSION.equals(keptSession);
     }
-    marks.merge(isKnown ? CoverageMark.PASSWORD_CHANGED : CoverageMark.OLD_PASSWORD_REFUSED, 1, Integer::sum);
+    marks.merge(
+        isKnown ? CoverageMark.PASSWORD_CHANGED : CoverageMark.OLD_PASSWORD_REFUSED,
+        1,
+        Integer::sum);
     return isKnown;
   }
 
@@ -268,7 +280,8 @@ public final class AdminDecisionModel implements Probe {
     if (person.job != null) {
       jobs.put(RESTAURANT, person.job);
     }
-    AccountPermissions rights = isBarred || person.job != null ? new AccountPermissions(jobs, isBarred) : null;
+    AccountPermissions rights =
+        isBarred || person.job != null ? new AccountPermissions(jobs, isBarred) : null;
     return new AccountQuery.FoundSession(person.isSessionEnded, Role.COURIER, rights);
   }
 }

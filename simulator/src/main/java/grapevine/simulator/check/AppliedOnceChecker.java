@@ -4,7 +4,11 @@ import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 
-/** Checks invariant 8: a replica manager applies each call id only once, and reconciles duplicate records only with a record that it has applied. After a crash it may apply the rolled-back updates again. */
+/**
+ * Checks invariant 8: a replica manager applies each call id only once, and reconciles duplicate
+ * records only with a record that it has applied. After a crash it may apply the rolled-back
+ * updates again.
+ */
 public final class AppliedOnceChecker extends Checker<ReplicaModel> {
 
   public AppliedOnceChecker() {

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks invariant 18: no update is executed before its causal dependencies, which are its {@code prev} and all earlier records of its origin. The check runs at the end of a step, when all records that the step logged are known. */
+/**
+ * Checks invariant 18: no update is executed before its causal dependencies, which are its {@code
+ * prev} and all earlier records of its origin. The check runs at the end of a step, when all
+ * records that the step logged are known.
+ */
 public final class CausalOrderChecker extends Checker<ReplicaModel> {
 
   private final KnownMembers knownMembers;

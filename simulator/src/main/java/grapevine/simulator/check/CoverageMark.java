@@ -1,6 +1,10 @@
 package grapevine.simulator.check;
 
-/** A rare but important event that the simulation must reach often enough; otherwise finding no violations proves nothing. Each constant has the minimum count for a thousand seeds, which is at most about half the usual count. */
+/**
+ * A rare but important event that the simulation must reach often enough; otherwise finding no
+ * violations proves nothing. Each constant has the minimum count for a thousand seeds, which is at
+ * most about half the usual count.
+ */
 public enum CoverageMark {
   QUERY_PARKED(2000),
   QUERY_RELEASED(1000),

@@ -11,7 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks when a replica manager is in degraded mode, in which it may show records that are on no other disk (rule R6a). It must be degraded while all its links are down, or when one of its own records has waited too long for a second disk. It may stay degraded until a status report confirms more of its records, or no record is waiting. {@link ReplicatedBeforeVisibleChecker} exempts degraded replica managers, so this class checks that the exemption is justified. It checks only clusters that tolerate the loss of one disk. */
+/**
+ * Checks when a replica manager is in degraded mode, in which it may show records that are on no
+ * other disk (rule R6a). It must be degraded while all its links are down, or when one of its own
+ * records has waited too long for a second disk. It may stay degraded until a status report
+ * confirms more of its records, or no record is waiting. {@link ReplicatedBeforeVisibleChecker}
+ * exempts degraded replica managers, so this class checks that the exemption is justified. It
+ * checks only clusters that tolerate the loss of one disk.
+ */
 public final class DegradedModeChecker extends Checker<DegradedModeChecker.Replica> {
   private static final int AFTER_TICKS = ReplicaSettings.standard(List.of()).degradedAfterTicks();
 

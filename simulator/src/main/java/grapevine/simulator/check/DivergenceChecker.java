@@ -3,7 +3,10 @@ package grapevine.simulator.check;
 import grapevine.protocol.Effect;
 import grapevine.protocol.MemberId;
 
-/** Checks that two replica managers that have executed the same records never report different states. */
+/**
+ * Checks that two replica managers that have executed the same records never report different
+ * states.
+ */
 public final class DivergenceChecker implements Probe {
   private static final String NAME = "no-divergence";
 

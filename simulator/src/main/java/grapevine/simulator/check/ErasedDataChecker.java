@@ -28,7 +28,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks that no personal data remains after an erasure (invariants 36 and 37). It searches for unique marker words and request hashes, and uses none of the production code that finds or blanks rows. In this model, a member's files keep everything that it has ever logged or decided, until it purges them. After a purge they keep only its current rows and log. */
+/**
+ * Checks that no personal data remains after an erasure (invariants 36 and 37). It searches for
+ * unique marker words and request hashes, and uses none of the production code that finds or blanks
+ * rows. In this model, a member's files keep everything that it has ever logged or decided, until
+ * it purges them. After a purge they keep only its current rows and log.
+ */
 public final class ErasedDataChecker implements Probe {
   static final String LEFT = "not-erased";
   static final String TOO_MUCH = "erased-too-much";
@@ -218,7 +223,8 @@ public final class ErasedDataChecker implements Probe {
     if (row.isPresent() && !hasWord(row, update)) {
       boolean isForced = row.get().dot().origin().equals(MemberId.FORCED);
       if (update.isOrder()) {
-        reached.accept(isForced ? CoverageMark.FORCED_ORDER_ERASED : CoverageMark.CAUSAL_ORDER_ERASED);
+        reached.accept(
+            isForced ? CoverageMark.FORCED_ORDER_ERASED : CoverageMark.CAUSAL_ORDER_ERASED);
       } else {
         reached.accept(isForced ? CoverageMark.ACCOUNT_ERASED : CoverageMark.WORDS_ERASED);
       }

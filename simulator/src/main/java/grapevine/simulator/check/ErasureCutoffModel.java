@@ -4,9 +4,9 @@ import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.erasure.AdvanceErasure;
-import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.LogRecord;
@@ -25,7 +25,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Computes which updates are ordered before an erasure (rule R27). The model uses only which member accepted each update, and what that member had executed at the time. It does not read the state that the erasures wrote. */
+/**
+ * Computes which updates are ordered before an erasure (rule R27). The model uses only which member
+ * accepted each update, and what that member had executed at the time. It does not read the state
+ * that the erasures wrote.
+ */
 final class ErasureCutoffModel implements Probe {
   private static final Payload DONE = Payload.of(Json.bytes(ForcedResult.DONE));
 

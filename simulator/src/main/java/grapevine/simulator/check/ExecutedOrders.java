@@ -26,7 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** A model of the orders, order events and delivery claims that one replica manager has committed, and of the resulting lists of open orders. When a row of an order changes, the model rebuilds the order from a scan of all rows. */
+/**
+ * A model of the orders, order events and delivery claims that one replica manager has committed,
+ * and of the resulting lists of open orders. When a row of an order changes, the model rebuilds the
+ * order from a scan of all rows.
+ */
 final class ExecutedOrders {
   private static final Comparator<Row> SMALLER =
       Comparator.comparingLong(Row::lamport).thenComparingLong(Row::contentHash);

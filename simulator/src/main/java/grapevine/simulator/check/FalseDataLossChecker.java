@@ -8,7 +8,11 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks rule R5: a replica manager never rejects a call because of a lost record while the record's origin is still a member and can deliver the record. This applies however far behind the replica manager is. */
+/**
+ * Checks rule R5: a replica manager never rejects a call because of a lost record while the
+ * record's origin is still a member and can deliver the record. This applies however far behind the
+ * replica manager is.
+ */
 public final class FalseDataLossChecker implements Probe {
   private final TreeSet<MemberId> stamping = new TreeSet<>(Set.of(MemberId.FORCED));
 

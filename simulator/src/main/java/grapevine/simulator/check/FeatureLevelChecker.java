@@ -8,7 +8,10 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Value;
 import java.util.TreeMap;
 
-/** Checks rule R26: a process never executes an operation of a feature level that its release does not support. */
+/**
+ * Checks rule R26: a process never executes an operation of a feature level that its release does
+ * not support.
+ */
 public final class FeatureLevelChecker implements Probe {
   private final TreeMap<MemberId, Integer> known = new TreeMap<>();
 

@@ -17,7 +17,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks rules R20 to R23 and invariants 19, 20 and 27: all replica managers execute the same forced commands in the same sequence and with the same results. No command is executed before its dependencies, or proposed before enough other members have stored those dependencies. A joining member creates no records. No record of a retired member above its cut is executed. */
+/**
+ * Checks rules R20 to R23 and invariants 19, 20 and 27: all replica managers execute the same
+ * forced commands in the same sequence and with the same results. No command is executed before its
+ * dependencies, or proposed before enough other members have stored those dependencies. A joining
+ * member creates no records. No record of a retired member above its cut is executed.
+ */
 public final class ForcedSequenceChecker extends Checker<ForcedSequenceChecker.Replica> {
 
   private final int tolerated;

@@ -6,7 +6,11 @@ import grapevine.protocol.ReplicaReport;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks rule R19: within a second, a front end is ready to call every active and reachable replica manager. This must be true in whatever order link changes, status reports and member lists arrive. */
+/**
+ * Checks rule R19: within a second, a front end is ready to call every active and reachable replica
+ * manager. This must be true in whatever order link changes, status reports and member lists
+ * arrive.
+ */
 public final class FrontEndReadinessChecker implements Probe {
   private static final long LIMIT_MICROS = 1_000_000;
 

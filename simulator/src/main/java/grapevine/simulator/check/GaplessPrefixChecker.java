@@ -9,7 +9,11 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks rule R2 and invariants 13, 14 and 16: a replica manager's timestamps match exactly the records that it has executed and logged. The timestamps have no gaps and never decrease, even in a crash. A duplicate record of an executed call id counts as executed. */
+/**
+ * Checks rule R2 and invariants 13, 14 and 16: a replica manager's timestamps match exactly the
+ * records that it has executed and logged. The timestamps have no gaps and never decrease, even in
+ * a crash. A duplicate record of an executed call id counts as executed.
+ */
 public final class GaplessPrefixChecker extends Checker<GaplessPrefixChecker.Replica> {
 
   public GaplessPrefixChecker() {

@@ -11,7 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks rule R12: a replica manager has at most one gossip message in flight to each peer. It sends the next message when the last one is answered or has timed out, or once after each change of the link. Without this rule, replica managers could flood each other, and no other check would notice. Replies do not count, because each reply belongs to a message. */
+/**
+ * Checks rule R12: a replica manager has at most one gossip message in flight to each peer. It
+ * sends the next message when the last one is answered or has timed out, or once after each change
+ * of the link. Without this rule, replica managers could flood each other, and no other check would
+ * notice. Replies do not count, because each reply belongs to a message.
+ */
 public final class GossipInFlightChecker extends Checker<GossipInFlightChecker.Replica> {
 
   // A message leaves at the end of its batch, and some ticks may pass within a batch.

@@ -5,7 +5,11 @@ import grapevine.protocol.Input;
 import grapevine.protocol.ReplicaManager;
 import java.util.List;
 
-/** Checks that idle ticks really have no effect. A replica manager predicts how many ticks it will be idle, and its real process sleeps for that long. The simulator runs each of these ticks instead. */
+/**
+ * Checks that idle ticks really have no effect. A replica manager predicts how many ticks it will
+ * be idle, and its real process sleeps for that long. The simulator runs each of these ticks
+ * instead.
+ */
 public final class IdleTicksChecker {
   private IdleTicksChecker() {}
 

@@ -1,6 +1,9 @@
 package grapevine.simulator.check;
 
-/** Thrown when a checker finds that an invariant of the protocol is violated. {@link #invariant} is the invariant's short name, such as {@code output-rule}. */
+/**
+ * Thrown when a checker finds that an invariant of the protocol is violated. {@link #invariant} is
+ * the invariant's short name, such as {@code output-rule}.
+ */
 public final class InvariantViolated extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tracks each replica manager's view of the cluster membership, from the commands that it has executed. Before the first command, all founding members count by name, even those that it has not met yet. If a founding member's disk was wiped, the incarnation that stored the records counts. This probe must receive each event before the checkers that query it. */
+/**
+ * Tracks each replica manager's view of the cluster membership, from the commands that it has
+ * executed. Before the first command, all founding members count by name, even those that it has
+ * not met yet. If a founding member's disk was wiped, the incarnation that stored the records
+ * counts. This probe must receive each event before the checkers that query it.
+ */
 final class KnownMembers implements Probe {
   private final int founders;
   private final Map<MemberId, View> views = new TreeMap<>();

@@ -9,7 +9,11 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks rule R9: the Lamport timestamp of an update is greater than that of every record in its {@code prev}. Clients learn only about records that are on a disk, so this checker knows all of those records. */
+/**
+ * Checks rule R9: the Lamport timestamp of an update is greater than that of every record in its
+ * {@code prev}. Clients learn only about records that are on a disk, so this checker knows all of
+ * those records.
+ */
 public final class LamportOrderChecker extends Checker<LamportOrderChecker.Stamped> {
 
   public LamportOrderChecker() {

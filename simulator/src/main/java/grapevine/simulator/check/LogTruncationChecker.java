@@ -8,7 +8,11 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks rules R13 and R14 and invariants 24 and 25: a replica manager discards a log record only after executing it, and only when every member has it on disk. It accepts no records from a peer whose floor (the part of the log that the peer has discarded) it does not cover. */
+/**
+ * Checks rules R13 and R14 and invariants 24 and 25: a replica manager discards a log record only
+ * after executing it, and only when every member has it on disk. It accepts no records from a peer
+ * whose floor (the part of the log that the peer has discarded) it does not cover.
+ */
 public final class LogTruncationChecker extends Checker<LogTruncationChecker.Replica> {
 
   private final KnownMembers knownMembers;

@@ -6,7 +6,12 @@ import grapevine.protocol.ReplicaReport;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that three counters on a replica manager's disk never decrease, even across restarts (invariant 14). They count its own records that may be shown (R6a), its own records that a different member has stored, and its Lamport clock (R9). These counters are not part of any timestamp. */
+/**
+ * Checks that three counters on a replica manager's disk never decrease, even across restarts
+ * (invariant 14). They count its own records that may be shown (R6a), its own records that a
+ * different member has stored, and its Lamport clock (R9). These counters are not part of any
+ * timestamp.
+ */
 public final class MonotonicCountersChecker implements Probe {
   private static final String NAME = "saved-never-falls";
 

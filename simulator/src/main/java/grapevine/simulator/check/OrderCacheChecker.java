@@ -1,9 +1,9 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Checks invariant 30 for a replica manager's in-memory order cache: each cached order equals the order rebuilt from its committed rows. */
+/**
+ * Checks invariant 30 for a replica manager's in-memory order cache: each cached order equals the
+ * order rebuilt from its committed rows.
+ */
 final class OrderCacheChecker {
   /** The call ids of the facts of every order that any operation has named. */
   private final Map<CallId, List<CallId>> orders = new LinkedHashMap<>();

@@ -3,13 +3,13 @@ package grapevine.simulator.check;
 import grapevine.common.Json;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.IndexEntry;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.IndexEntry;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
-import grapevine.ordering.OperationKind;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -30,7 +30,12 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Checks invariant 30: the indexed lists of open orders equal the result of a full scan of the executed operations, and an order's version identifies its rows and its delivery claim. The lists are compared after every start, and after every commit that changes a row or writes the tables. {@link OrderCacheChecker} runs at the same times. */
+/**
+ * Checks invariant 30: the indexed lists of open orders equal the result of a full scan of the
+ * executed operations, and an order's version identifies its rows and its delivery claim. The lists
+ * are compared after every start, and after every commit that changes a row or writes the tables.
+ * {@link OrderCacheChecker} runs at the same times.
+ */
 public final class OrderIndexChecker implements Probe {
   static final String NAME = "same-as-scan";
   private static final String VERSION = "order-version";
@@ -77,7 +82,8 @@ public final class OrderIndexChecker implements Probe {
     this(changes, true);
   }
 
-  private OrderIndexChecker(BiConsumer<ReferenceOrder, ReferenceOrder> changes, boolean isAfterCommits) {
+  private OrderIndexChecker(
+      BiConsumer<ReferenceOrder, ReferenceOrder> changes, boolean isAfterCommits) {
     this.changes = changes;
     this.isAfterCommits = isAfterCommits;
   }
@@ -231,7 +237,8 @@ public final class OrderIndexChecker implements Probe {
     requireSame(member, expected.subList(1, 1 + PAGE), state.listed(range, PAGE));
   }
 
-  private static void requireSame(MemberId member, List<Entry> expected, List<WorkListEntry> shown) {
+  private static void requireSame(
+      MemberId member, List<Entry> expected, List<WorkListEntry> shown) {
     for (int i = 0; i < expected.size(); i++) {
       Entry entry = expected.get(i);
       WorkListEntry listing = i < shown.size() ? shown.get(i) : null;

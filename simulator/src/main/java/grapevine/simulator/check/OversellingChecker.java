@@ -16,7 +16,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Checks that nothing is oversold (invariant 31), for a restaurant with one limited dish, one voucher and one 15-minute time slot. The checker keeps its own counts along the forced sequence: an order's reservation must succeed exactly when enough is left. Only an order that can no longer be cancelled may push a count past its limit. */
+/**
+ * Checks that nothing is oversold (invariant 31), for a restaurant with one limited dish, one
+ * voucher and one 15-minute time slot. The checker keeps its own counts along the forced sequence:
+ * an order's reservation must succeed exactly when enough is left. Only an order that can no longer
+ * be cancelled may push a count past its limit.
+ */
 public final class OversellingChecker implements Probe {
   public static final String NAME = "reservations";
 
@@ -75,7 +80,10 @@ public final class OversellingChecker implements Probe {
     return taken.floorEntry(forced).getValue();
   }
 
-  /** One decision of each call id is enough, because {@link ForcedSequenceChecker} compares the others. */
+  /**
+   * One decision of each call id is enough, because {@link ForcedSequenceChecker} compares the
+   * others.
+   */
   @Override
   public void decided(MemberId replica, LogRecord record, Value.Decision decision) {
     if (!decided.add(record.callId())) {
@@ -84,7 +92,12 @@ public final class OversellingChecker implements Probe {
     Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
     long forced = record.dot().n();
     if (operation instanceof PlaceOrder order && order.restaurantId().equals(restaurantId)) {
-      change(forced, new Held(order, 0, ReservationLevel.NOTHING), ReservationLevel.ALL, true, decision);
+      change(
+          forced,
+          new Held(order, 0, ReservationLevel.NOTHING),
+          ReservationLevel.ALL,
+          true,
+          decision);
     } else if (operation instanceof AdjustReservation adjust) {
       Held held = orders.get(adjust.orderId());
       if (held != null && held.turn == adjust.turn()) {

@@ -7,8 +7,8 @@ import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -18,7 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The part of {@link OrderIndexChecker} for orders that are paid online. Their payment records and outbox actions are stored as facts, so this checker reads those facts from the state and compares the indexed lists with them. */
+/**
+ * The part of {@link OrderIndexChecker} for orders that are paid online. Their payment records and
+ * outbox actions are stored as facts, so this checker reads those facts from the state and compares
+ * the indexed lists with them.
+ */
 final class PaymentIndexChecker {
   // The call ids of the rows, by the keys of their facts.
   private final Map<String, CallId> rowIds = new LinkedHashMap<>();
@@ -33,7 +37,8 @@ final class PaymentIndexChecker {
       Optional<OperationRow> row = state.operation(rowId(key));
       if (row.isPresent()) {
         ReferenceOrder.Book book =
-            new ReferenceOrder.Book(valueOf(row.get(), key, Payment.class), row.get().contentHash());
+            new ReferenceOrder.Book(
+                valueOf(row.get(), key, Payment.class), row.get().contentHash());
         if (!book.equals(order.book())) {
           orders.book(orderId, book);
         }
@@ -82,7 +87,8 @@ final class PaymentIndexChecker {
             .map(listing -> List.of(listing.list(), listing.atMillis()))
             .toList();
     if (!shown.equals(expected)) {
-      throw new InvariantViolated(OrderIndexChecker.NAME, member + " lists " + action + " at " + shown);
+      throw new InvariantViolated(
+          OrderIndexChecker.NAME, member + " lists " + action + " at " + shown);
     }
   }
 
@@ -95,7 +101,8 @@ final class PaymentIndexChecker {
         parsed.computeIfAbsent(row.body(), body -> Json.readOwn(Fact.valueIn(row, key), type)));
   }
 
-  private static List<WorkListEntry> all(CommittedState state, long list) throws CommittedState.Outdated {
+  private static List<WorkListEntry> all(CommittedState state, long list)
+      throws CommittedState.Outdated {
     return state.listed(ListRange.all(list), Integer.MAX_VALUE);
   }
 }

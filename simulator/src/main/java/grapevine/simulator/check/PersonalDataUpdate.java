@@ -8,12 +8,14 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An update that contains personal data, as its author sees it. All attempts at the update use the same unique marker word.
+ * An update that contains personal data, as its author sees it. All attempts at the update use the
+ * same unique marker word.
  *
  * @param word appears in each personal field of this update, and nowhere else
  * @param row the call id of the row that holds the word
  * @param persons the accounts and guests whose erasure always removes this update
- * @param order the order that this update is erased with, which can be the update itself; null for none
+ * @param order the order that this update is erased with, which can be the update itself; null for
+ *     none
  */
 public record PersonalDataUpdate(
     Hash128 hash, String word, CallId row, List<String> persons, Order order) {

@@ -12,7 +12,11 @@ import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.disk.OpenOrderListReader;
 
-/** Observes the events of all replica managers as they happen. Each checker implements this interface, keeps its own records, trusts no other part of the program, and throws {@link InvariantViolated}. */
+/**
+ * Observes the events of all replica managers as they happen. Each checker implements this
+ * interface, keeps its own records, trusts no other part of the program, and throws {@link
+ * InvariantViolated}.
+ */
 public interface Probe {
   /**
    * A process has opened its disk. The core has not carried out the effects of {@code start} yet.

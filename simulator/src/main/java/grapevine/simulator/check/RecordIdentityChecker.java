@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks invariant 11: a dot (a record's origin and sequence number) always identifies the same record. This applies as soon as the record is on a disk or has been sent. If a crash rolls back the transaction before that, the dot may be reused. */
+/**
+ * Checks invariant 11: a dot (a record's origin and sequence number) always identifies the same
+ * record. This applies as soon as the record is on a disk or has been sent. If a crash rolls back
+ * the transaction before that, the dot may be reused.
+ */
 public final class RecordIdentityChecker implements Probe {
   private static final String NAME = "one-body";
 

@@ -1,8 +1,9 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Position;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.AssignDriver;
@@ -15,7 +16,6 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * An order rebuilt from a scan of all executed operations. It follows the API contract but shares no code with the real order lists, so that the two can be compared.
+ * An order rebuilt from a scan of all executed operations. It follows the API contract but shares
+ * no code with the real order lists, so that the two can be compared.
  *
  * @param events its commands, hand-overs, shortenings, choices of the door, granted refunds and
  *     refused {@link AdjustReservation}s
@@ -54,7 +55,8 @@ public record ReferenceOrder(Row placed, List<Row> events, Claim claim, Book boo
   /**
    * A position at which the order must appear in a list.
    *
-   * @param content a hash of the data that the order's version identifies: its rows, its claim and its payment record
+   * @param content a hash of the data that the order's version identifies: its rows, its claim and
+   *     its payment record
    */
   record Entry(String listName, long list, ListCursor place, Position pickUp, long content) {}
 

@@ -11,7 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Records which call ids one replica manager has logged and applied. The open transaction counts too, until {@link #rollback}. A record counts as executed when its call id is applied, because duplicate records of the same call id are skipped. */
+/**
+ * Records which call ids one replica manager has logged and applied. The open transaction counts
+ * too, until {@link #rollback}. A record counts as executed when its call id is applied, because
+ * duplicate records of the same call id are skipped.
+ */
 final class ReplicaModel {
   private final Map<MemberId, List<CallId>> logged = new TreeMap<>();
   // Never iterated, so its sequence does not matter.

@@ -6,8 +6,13 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 
-/** Checks rule R6a and invariant 12: unless it is degraded, a replica manager shows only records that have been on two disks, and executes its own records only after that. A disk that is lost afterwards still counts. */
-public final class ReplicatedBeforeVisibleChecker extends Checker<ReplicatedBeforeVisibleChecker.Replica> {
+/**
+ * Checks rule R6a and invariant 12: unless it is degraded, a replica manager shows only records
+ * that have been on two disks, and executes its own records only after that. A disk that is lost
+ * afterwards still counts.
+ */
+public final class ReplicatedBeforeVisibleChecker
+    extends Checker<ReplicatedBeforeVisibleChecker.Replica> {
 
   private final int disks;
 

@@ -10,7 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks that a replica manager's settled timestamp never decreases, and that all members have executed the records it covers. Any record that this replica manager has not executed yet must come from a member that had executed all settled records. Members are identified by name, as in {@link LogTruncationChecker}. */
+/**
+ * Checks that a replica manager's settled timestamp never decreases, and that all members have
+ * executed the records it covers. Any record that this replica manager has not executed yet must
+ * come from a member that had executed all settled records. Members are identified by name, as in
+ * {@link LogTruncationChecker}.
+ */
 public final class SettledTimestampChecker extends Checker<SettledTimestampChecker.Replica> {
 
   private final KnownMembers knownMembers;

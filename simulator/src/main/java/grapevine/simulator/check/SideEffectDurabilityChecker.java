@@ -2,6 +2,7 @@ package grapevine.simulator.check;
 
 import grapevine.common.Json;
 import grapevine.ordering.Operation;
+import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
@@ -10,7 +11,6 @@ import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
@@ -25,7 +25,11 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Checks invariant 35: every external side effect is caused by a record of the order that was already on two disks. Side effects are calls that change something at the payment provider, webhooks and messages. The checker reads the log records, never the payment record. */
+/**
+ * Checks invariant 35: every external side effect is caused by a record of the order that was
+ * already on two disks. Side effects are calls that change something at the payment provider,
+ * webhooks and messages. The checker reads the log records, never the payment record.
+ */
 public final class SideEffectDurabilityChecker implements Probe {
   private static final String NAME = "reason-on-two-disks";
 
@@ -55,11 +59,14 @@ public final class SideEffectDurabilityChecker implements Probe {
           case READ -> true;
           case OPEN -> isSafe(call, PlaceOrder.class::isInstance);
           case TAKE -> isSafe(call, SideEffectDurabilityChecker::isReady);
-          case CLOSE -> isSafe(call, SideEffectDurabilityChecker::lowersThePrice) || mayBeLate(call);
-          case RELEASE -> isSafe(call, SideEffectDurabilityChecker::lowersThePrice) || mayBeOverdue(call);
+          case CLOSE ->
+              isSafe(call, SideEffectDurabilityChecker::lowersThePrice) || mayBeLate(call);
+          case RELEASE ->
+              isSafe(call, SideEffectDurabilityChecker::lowersThePrice) || mayBeOverdue(call);
           // A person's refund is a forced update, so a majority has it.
           case REFUND ->
-              !call.refund().isAutomatic() || isSafe(call, SideEffectDurabilityChecker::lowersThePrice);
+              !call.refund().isAutomatic()
+                  || isSafe(call, SideEffectDurabilityChecker::lowersThePrice);
         };
     if (!hasReason) {
       throw new InvariantViolated(NAME, "no record on two disks is a reason to " + call);

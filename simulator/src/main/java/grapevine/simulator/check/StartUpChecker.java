@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks rule R16: after it starts, a process creates no records until every other member has answered it or the start-up timeout has passed. The checker counts the inputs of the process instead of trusting the process's own state. */
+/**
+ * Checks rule R16: after it starts, a process creates no records until every other member has
+ * answered it or the start-up timeout has passed. The checker counts the inputs of the process
+ * instead of trusting the process's own state.
+ */
 public final class StartUpChecker extends Checker<StartUpChecker.Replica> {
 
   /** After this many ticks a process no longer waits for silent members. */

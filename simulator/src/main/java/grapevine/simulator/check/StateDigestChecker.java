@@ -7,7 +7,11 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Checks invariant 22: equal value timestamps mean equal states, for all replica managers and at all times. Only committed states count, because after a crash the same timestamp may refer to different records. */
+/**
+ * Checks invariant 22: equal value timestamps mean equal states, for all replica managers and at
+ * all times. Only committed states count, because after a crash the same timestamp may refer to
+ * different records.
+ */
 public final class StateDigestChecker implements Probe {
   private static final String NAME = "same-digest";
 

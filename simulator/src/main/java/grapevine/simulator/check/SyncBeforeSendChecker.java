@@ -9,7 +9,11 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 
-/** Checks rule R8 and invariants 10, 15 and 17: a process sends only data that is already on its disk. As a result, no replica manager ever has more of an origin's records than the origin itself. */
+/**
+ * Checks rule R8 and invariants 10, 15 and 17: a process sends only data that is already on its
+ * disk. As a result, no replica manager ever has more of an origin's records than the origin
+ * itself.
+ */
 public final class SyncBeforeSendChecker extends Checker<SyncBeforeSendChecker.Disk> {
 
   public SyncBeforeSendChecker() {

@@ -10,12 +10,12 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -27,7 +27,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** Runs one account after another through its life cycle: the account is created, gets a restaurant, is logged out and is deleted. Every decided step must be visible from then on. A deleted account keeps its name, but gets no more restaurants. If the outcome of a step is unknown, the workload abandons the account. */
+/**
+ * Runs one account after another through its life cycle: the account is created, gets a restaurant,
+ * is logged out and is deleted. Every decided step must be visible from then on. A deleted account
+ * keeps its name, but gets no more restaurants. If the outcome of a step is unknown, the workload
+ * abandons the account.
+ */
 final class AccountWorkload extends Workload {
   private static final long PAUSE_MICROS = 400 * VirtualTimeScheduler.MILLI;
 

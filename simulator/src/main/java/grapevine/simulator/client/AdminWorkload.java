@@ -5,25 +5,25 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.OneTimeLink;
+import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
-import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.AdminDecisionModel;
+import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -32,7 +32,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Generates load for invariant 33. Two administrators create and use links, change jobs, approvals, passwords and settings, and end vouchers, often the same ones concurrently. {@link AdminDecisionModel} checks each decision. This class checks that replica managers show the result of the decisions made so far. */
+/**
+ * Generates load for invariant 33. Two administrators create and use links, change jobs, approvals,
+ * passwords and settings, and end vouchers, often the same ones concurrently. {@link
+ * AdminDecisionModel} checks each decision. This class checks that replica managers show the result
+ * of the decisions made so far.
+ */
 final class AdminWorkload extends Workload {
   private static final String RESTAURANT = AdminDecisionModel.RESTAURANT;
   private static final long PAUSE_MICROS = 120 * VirtualTimeScheduler.MILLI;
@@ -49,7 +54,8 @@ final class AdminWorkload extends Workload {
   private final List<IssueLink> links = new ArrayList<>();
   private int keys;
 
-  AdminWorkload(World world, AdminDecisionModel model, SeededRandom random, boolean isOneDiskEnough) {
+  AdminWorkload(
+      World world, AdminDecisionModel model, SeededRandom random, boolean isOneDiskEnough) {
     super(world, random, isOneDiskEnough);
     this.model = model;
   }
@@ -83,10 +89,14 @@ final class AdminWorkload extends Workload {
     int turn = model.passwordTurnOf(account);
     return switch (random.between(0, 11)) {
       case 0, 1, 2, 3, 4 ->
-          links.isEmpty() || random.chance(0.35) ? newLink(clerk, account) : useLink(clerk, account);
+          links.isEmpty() || random.chance(0.35)
+              ? newLink(clerk, account)
+              : useLink(clerk, account);
       case 5, 6 ->
           new SetStaffRole(
-              RESTAURANT, account, random.chance(0.6) ? null : random.pick(List.of(StaffRole.values())));
+              RESTAURANT,
+              account,
+              random.chance(0.6) ? null : random.pick(List.of(StaffRole.values())));
       case 7 -> new ApproveCourier(account, random.chance(0.5));
       case 8 ->
           new ChangePassword(
@@ -112,7 +122,8 @@ final class AdminWorkload extends Workload {
     long until = clerk.nowMillis() + LINK_MILLIS;
     OneTimeLink link =
         random.chance(0.7)
-            ? new OneTimeLink(OneTimeLink.Purpose.STAFF, RESTAURANT, StaffRole.DRIVER, null, null, null, until)
+            ? new OneTimeLink(
+                OneTimeLink.Purpose.STAFF, RESTAURANT, StaffRole.DRIVER, null, null, null, until)
             : new OneTimeLink(
                 OneTimeLink.Purpose.RESET,
                 null,

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Records all attempts at all writes. Each attempt has a unique time in milliseconds, which identifies it in the answers of replica managers. The time also determines the order's price. */
+/**
+ * Records all attempts at all writes. Each attempt has a unique time in milliseconds, which
+ * identifies it in the answers of replica managers. The time also determines the order's price.
+ */
 final class AttemptLog {
   private static final long FIRST_MILLIS = 1_700_000_000_000L;
 

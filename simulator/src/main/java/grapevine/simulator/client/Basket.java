@@ -2,16 +2,19 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.Position;
 import grapevine.ordering.orders.Billing;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.OrderPrivacy;
+import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.Position;
 import java.util.List;
 
-/** The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price is the sum of the order lines. */
+/**
+ * The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price
+ * is the sum of the order lines.
+ */
 public record Basket(
     String restaurantId, String restaurantName, FulfilmentType service, List<QuotedLine> lines) {
   /** The optional parts of an order; all but the discount may be null. */
@@ -26,7 +29,8 @@ public record Basket(
       Boolean byTelephone) {
     public static final Extras NONE = new Extras(0, null, null, null, null);
 
-    public Extras(long discountPence, String voucher, String note, OrderTiming timing, Position pickUp) {
+    public Extras(
+        long discountPence, String voucher, String note, OrderTiming timing, Position pickUp) {
       this(discountPence, voucher, note, timing, pickUp, null, null, null);
     }
   }

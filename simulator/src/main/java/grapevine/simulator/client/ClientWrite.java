@@ -3,13 +3,13 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
@@ -18,21 +18,30 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A write that a client makes with one idempotency key. Every attempt generates new facts, such as its time.
+ * A write that a client makes with one idempotency key. Every attempt generates new facts, such as
+ * its time.
  *
  * @param move the change of an order; null if the write places one
  * @param body what the client orders; answers show it as the order's note
  * @param byTelephone whether it places an order that is accepted already
  */
 record ClientWrite(
-    String id, CallId callId, KnownOrder order, OrderTransition move, String body, boolean byTelephone) {
+    String id,
+    CallId callId,
+    KnownOrder order,
+    OrderTransition move,
+    String body,
+    boolean byTelephone) {
   /** An order that a session knows, and its owner. */
   record KnownOrder(String orderId, String owner) {}
 
   /** The moves that are legal now, without those that earlier releases do not know (R26). */
   static List<OrderTransition> legalMoves(OrderStatus from, FulfilmentType service) {
     return Stream.of(OrderTransition.values())
-        .filter(move -> move != OrderTransition.CUSTOMER_DECLINES && move != OrderTransition.OPERATOR_CANCELS)
+        .filter(
+            move ->
+                move != OrderTransition.CUSTOMER_DECLINES
+                    && move != OrderTransition.OPERATOR_CANCELS)
         .filter(move -> OrderTransition.isLegal(from, service, move.command(), move.actor()))
         .toList();
   }
@@ -45,7 +54,8 @@ record ClientWrite(
 
   static ClientWrite moving(String session, String key, KnownOrder order, OrderTransition move) {
     Hash128 callId = DerivedIds.callId(session, key);
-    return new ClientWrite(key, callId.toCallId(), order, move, HistoryEvent.WriteInvoked.NO_BODY, false);
+    return new ClientWrite(
+        key, callId.toCallId(), order, move, HistoryEvent.WriteInvoked.NO_BODY, false);
   }
 
   /** Returns a write with the same key but another request, which is an error of a client. */

@@ -1,21 +1,21 @@
 package grapevine.simulator.client;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.notifications.NotificationType;
-import grapevine.ordering.notifications.Notification;
-import grapevine.simulator.check.InvariantViolated;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import java.util.EnumSet;
 import java.util.Map;
@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Simulated customer mailboxes and phones, which are sometimes unreachable. Each must be notified of how its order ended. They replace the real senders of email and push notifications. */
+/**
+ * Simulated customer mailboxes and phones, which are sometimes unreachable. Each must be notified
+ * of how its order ended. They replace the real senders of email and push notifications.
+ */
 final class CustomerInboxes implements ActionPerformer {
   private static final long RETRY_MILLIS = 10_000;
 
@@ -99,8 +102,12 @@ final class CustomerInboxes implements ActionPerformer {
       return;
     }
     if (found.exactStatus() == OrderStatus.COMPLETED) {
-      requireAny(customer, Task.Kind.MAIL, EnumSet.of(NotificationType.PLACED, NotificationType.RESUMED));
-      requireAny(customer, Task.Kind.PUSH, EnumSet.of(NotificationType.COMPLETED, NotificationType.RESUMED));
+      requireAny(
+          customer, Task.Kind.MAIL, EnumSet.of(NotificationType.PLACED, NotificationType.RESUMED));
+      requireAny(
+          customer,
+          Task.Kind.PUSH,
+          EnumSet.of(NotificationType.COMPLETED, NotificationType.RESUMED));
     } else if (found.order().events().stream().noneMatch(it -> it.status().equals("CANCELLED"))) {
       // Customers are not told what they have done themselves.
       requireAny(customer, Task.Kind.MAIL, REFUSALS);

@@ -2,20 +2,20 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Position;
+import grapevine.ordering.Query;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuoteRequest;
-import grapevine.ordering.Position;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -24,7 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/** Takes deliveries from the kitchen to the customer, so that orders enter, change in and leave every list of open orders. A competing client sometimes acts at the same moment, even with the same idempotency key. {@link grapevine.simulator.check.OrderIndexChecker} checks the lists. */
+/**
+ * Takes deliveries from the kitchen to the customer, so that orders enter, change in and leave
+ * every list of open orders. A competing client sometimes acts at the same moment, even with the
+ * same idempotency key. {@link grapevine.simulator.check.OrderIndexChecker} checks the lists.
+ */
 final class DeliveryWorkload extends Workload {
   private static final long PAUSE_MICROS = 40 * VirtualTimeScheduler.MILLI;
   private static final int AT_ONCE = 2;
@@ -40,7 +44,8 @@ final class DeliveryWorkload extends Workload {
   private int keys;
 
   /**
-   * The dispatcher's view of a delivery. The dispatcher never learns about the competing client, and continues after a cancellation.
+   * The dispatcher's view of a delivery. The dispatcher never learns about the competing client,
+   * and continues after a cancellation.
    */
   private static final class Delivery {
     private final Hash128 key;
@@ -99,13 +104,10 @@ final class DeliveryWorkload extends Workload {
         new QuoteRequest("dh1-3le-burger", FulfilmentType.DELIVERY, "DH1 3LE", List.of(), null, 0);
     dispatcher.ask(
         new OrderQuery.PrepareOrder(
-            DerivedIds.orderId(newKey()),
-            dispatcher.name,
-            nothing,
-            dispatcher.nowMillis(),
-            false),
+            DerivedIds.orderId(newKey()), dispatcher.name, nothing, dispatcher.nowMillis(), false),
         answer -> {
-          isRaised = answer.isPresent() && ((OrderQuery.PreparedOrder) answer.get()).pickUp() != null;
+          isRaised =
+              answer.isPresent() && ((OrderQuery.PreparedOrder) answer.get()).pickUp() != null;
           dispatcher.shareToken(rival);
           then.run();
         });
@@ -193,10 +195,14 @@ final class DeliveryWorkload extends Workload {
     String restaurant = random.pick(RESTAURANTS);
     Position pickUp = isRaised && random.chance(0.9) ? random.pick(PICK_UPS) : null;
     Long due = delivery.dueAtMillis;
-    OrderTiming timing = due == null ? null : new OrderTiming(20, 10, due + 3 * QuarterHour.MILLIS, due);
+    OrderTiming timing =
+        due == null ? null : new OrderTiming(20, 10, due + 3 * QuarterHour.MILLIS, due);
     Basket soup =
         new Basket(
-            restaurant, restaurant, FulfilmentType.DELIVERY, List.of(Basket.line("soup", "Soup", 1, 500)));
+            restaurant,
+            restaurant,
+            FulfilmentType.DELIVERY,
+            List.of(Basket.line("soup", "Soup", 1, 500)));
     Basket.Extras extras = new Basket.Extras(0, null, null, timing, pickUp);
     return atMillis ->
         soup.order(delivery.orderId, dispatcher.name, delivery.key, atMillis, extras);

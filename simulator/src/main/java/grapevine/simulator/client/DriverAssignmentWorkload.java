@@ -4,28 +4,28 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
-import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Position;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPermissions;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderTransition;
-import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderPrivacy;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.QuarterHour;
-import grapevine.ordering.Position;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.state.CommittedState;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -37,7 +37,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Generates load for invariant 32. Two kitchen tablets assign deliveries to the restaurant's own drivers and take them back, while a courier claims and releases the same deliveries. No client waits for the others, so the kitchen keeps working when the cluster has no majority. {@link grapevine.simulator.check.OrderIndexChecker} checks the order lists. */
+/**
+ * Generates load for invariant 32. Two kitchen tablets assign deliveries to the restaurant's own
+ * drivers and take them back, while a courier claims and releases the same deliveries. No client
+ * waits for the others, so the kitchen keeps working when the cluster has no majority. {@link
+ * grapevine.simulator.check.OrderIndexChecker} checks the order lists.
+ */
 final class DriverAssignmentWorkload extends Workload {
   private static final String RESTAURANT = StorefrontWorkload.RESTAURANT;
   private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
@@ -84,7 +89,8 @@ final class DriverAssignmentWorkload extends Workload {
       place(client);
     } else {
       Delivery delivery =
-          random.pick(deliveries.subList(Math.max(0, deliveries.size() - LATELY), deliveries.size()));
+          random.pick(
+              deliveries.subList(Math.max(0, deliveries.size() - LATELY), deliveries.size()));
       requireOneCarrier(random.pick(world.replicaNames()), delivery);
       if (client == courier) {
         claimOrRelease(delivery.orderId);
@@ -104,7 +110,9 @@ final class DriverAssignmentWorkload extends Workload {
         new RestaurantQuery.GetDrivers(RESTAURANT),
         answer -> {
           if (answer.orElse(null) instanceof RestaurantQuery.FoundDrivers found && !isOver) {
-            deliveries.add(new Delivery(orderId, new LastWriterWinsRegister<>("the driver of " + orderId, null)));
+            deliveries.add(
+                new Delivery(
+                    orderId, new LastWriterWinsRegister<>("the driver of " + orderId, null)));
             client.update(new Request(key, order(key, found.drivers())), isDone -> think(client));
           } else {
             think(client);
@@ -119,7 +127,9 @@ final class DriverAssignmentWorkload extends Workload {
             0,
             null,
             null,
-            random.chance(0.2) ? new OrderTiming(20, 0, due + 2 * QuarterHour.MILLIS, due, true) : null,
+            random.chance(0.2)
+                ? new OrderTiming(20, 0, due + 2 * QuarterHour.MILLIS, due, true)
+                : null,
             random.chance(0.3) ? PICK_UP : null,
             random.pick(DISTRICTS),
             new OrderPrivacy(false, null, drivers),
@@ -155,7 +165,8 @@ final class DriverAssignmentWorkload extends Workload {
   }
 
   private void move(SequentialClient tablet, String orderId) {
-    OrderTransition move = random.chance(0.7) ? OrderTransition.RESTAURANT_ACCEPTS : OrderTransition.COURIER_DELIVERS;
+    OrderTransition move =
+        random.chance(0.7) ? OrderTransition.RESTAURANT_ACCEPTS : OrderTransition.COURIER_DELIVERS;
     String by = move == OrderTransition.COURIER_DELIVERS ? random.pick(CARRIERS) : null;
     tablet.update(
         new Request(

@@ -3,8 +3,8 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.CreateAccount;
@@ -15,8 +15,8 @@ import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.ThreadNames;
 import grapevine.ordering.orders.DeliverTo;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.OrderPrivacy;
+import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.Fact;
@@ -29,7 +29,10 @@ import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A customer in an {@link ErasureWorkload}, who starts as a guest and may create an account. The customer keeps ordering and sending messages, even while their data is being erased. */
+/**
+ * A customer in an {@link ErasureWorkload}, who starts as a guest and may create an account. The
+ * customer keeps ordering and sending messages, even while their data is being erased.
+ */
 final class ErasableCustomer {
   private static final long THINK_MICROS = 400 * VirtualTimeScheduler.MILLI;
 
@@ -62,7 +65,9 @@ final class ErasableCustomer {
     if (!orders.isEmpty() && random.chance(0.2)) {
       return ErasureScope.ofOrders(List.of(random.pick(orders).id()));
     }
-    return hasAccount && random.chance(0.7) ? ErasureScope.ofAccount(accountId) : ErasureScope.ofGuest(self.name);
+    return hasAccount && random.chance(0.7)
+        ? ErasureScope.ofAccount(accountId)
+        : ErasureScope.ofGuest(self.name);
   }
 
   private void act() {
@@ -154,7 +159,11 @@ final class ErasableCustomer {
 
   /** The price can differ between two tries (R10). */
   private PlaceOrder placing(
-      PersonalDataUpdate.Order order, Hash128 hash, String word, OrderPrivacy privacy, boolean hasVoucher) {
+      PersonalDataUpdate.Order order,
+      Hash128 hash,
+      String word,
+      OrderPrivacy privacy,
+      boolean hasVoucher) {
     long pence = random.pick(ErasureWorkload.PRICES_PENCE);
     return new PlaceOrder(
         order.id(),

@@ -2,14 +2,14 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.erasure.RequestErasure;
-import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.cluster.ErasureProgress;
+import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.ThreadNames;
@@ -20,9 +20,9 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.protocol.CallId;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.ErasedDataChecker;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.PersonalDataUpdate;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
@@ -38,7 +38,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Generates load for invariants 36 and 37. Customers place orders and write messages, a cook replies and finishes their orders, and an operator erases all customers but the first, some of them several times. Sometimes all old orders are erased. {@link ErasedDataChecker} checks the data that remains. */
+/**
+ * Generates load for invariants 36 and 37. Customers place orders and write messages, a cook
+ * replies and finishes their orders, and an operator erases all customers but the first, some of
+ * them several times. Sometimes all old orders are erased. {@link ErasedDataChecker} checks the
+ * data that remains.
+ */
 public final class ErasureWorkload extends Workload {
   static final String RESTAURANT = PaymentWorkload.RESTAURANT;
   static final List<Long> PRICES_PENCE = List.of(400L, 410L);
@@ -59,10 +64,17 @@ public final class ErasureWorkload extends Workload {
   private int lastNumber;
 
   private record Placed(
-      PersonalDataUpdate.Order order, String customerId, OrderTransition move, PersonalDataUpdate finish) {}
+      PersonalDataUpdate.Order order,
+      String customerId,
+      OrderTransition move,
+      PersonalDataUpdate finish) {}
 
   public ErasureWorkload(
-      World world, WallClock clock, ErasedDataChecker checker, Consumer<CoverageMark> reached, SeededRandom random) {
+      World world,
+      WallClock clock,
+      ErasedDataChecker checker,
+      Consumer<CoverageMark> reached,
+      SeededRandom random) {
     super(world, random, false);
     this.clock = clock;
     this.checker = checker;
@@ -91,7 +103,8 @@ public final class ErasureWorkload extends Workload {
   /** Every order has its price and its dish, whether it is erased or not. */
   @Override
   public void inspect() {
-    for (Order order : ordersIn(finalAnswer(SimulatedKitchenTablet.inbox(false, Query.MAX_LIMIT)))) {
+    for (Order order :
+        ordersIn(finalAnswer(SimulatedKitchenTablet.inbox(false, Query.MAX_LIMIT)))) {
       if (!PRICES_PENCE.contains(order.totalPence())
           || !order.lines().get(0).name().equals("Pie")
           || !order.status().equals(orders.get(order.id()).move.to().publicName())) {
@@ -143,7 +156,8 @@ public final class ErasureWorkload extends Workload {
     PersonalDataUpdate.Order order =
         new PersonalDataUpdate.Order(
             DerivedIds.orderId(hash), persons, nowMillis(), finish.toCallId());
-    OrderTransition move = random.pick(List.of(OrderTransition.RESTAURANT_REJECTS, OrderTransition.CUSTOMER_COLLECTS));
+    OrderTransition move =
+        random.pick(List.of(OrderTransition.RESTAURANT_REJECTS, OrderTransition.CUSTOMER_COLLECTS));
     orders.put(
         order.id(),
         new Placed(order, customerId, move, expect(finish, finish.toCallId(), List.of(), order)));
@@ -151,7 +165,10 @@ public final class ErasureWorkload extends Workload {
   }
 
   void writeAbout(
-      PersonalDataUpdate.Order order, Author author, List<String> persons, SequentialClient client) {
+      PersonalDataUpdate.Order order,
+      Author author,
+      List<String> persons,
+      SequentialClient client) {
     Hash128 hash = newHash();
     String word = expect(hash, hash.toCallId(), persons, order).word();
     String thread = ThreadNames.ofOrder(order.id());
@@ -225,7 +242,8 @@ public final class ErasureWorkload extends Workload {
     }
   }
 
-  private static List<WorkListEntry> inKitchen(CommittedState state) throws CommittedState.Outdated {
+  private static List<WorkListEntry> inKitchen(CommittedState state)
+      throws CommittedState.Outdated {
     return state.listed(ListRange.all(IndexKeys.ofRestaurant(RESTAURANT)), Integer.MAX_VALUE);
   }
 

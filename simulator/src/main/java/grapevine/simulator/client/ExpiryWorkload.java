@@ -5,11 +5,11 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.simulator.check.InvariantViolated;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -18,7 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Simulates a customer whose orders are accepted late or never, and a cook who accepts some of them. Several replica managers expire each order at about the same time, but the result must be a single update. An expired order must appear expired to every client, even if the cook's acceptance succeeded. */
+/**
+ * Simulates a customer whose orders are accepted late or never, and a cook who accepts some of
+ * them. Several replica managers expire each order at about the same time, but the result must be a
+ * single update. An expired order must appear expired to every client, even if the cook's
+ * acceptance succeeded.
+ */
 final class ExpiryWorkload extends Workload {
   private static final long PAUSE_MICROS = 500 * VirtualTimeScheduler.MILLI;
   private static final long EXPIRY_MICROS = 250 * VirtualTimeScheduler.MILLI;
@@ -151,6 +156,7 @@ final class ExpiryWorkload extends Workload {
   Map<CoverageMark, Integer> marks() {
     List<Meal> expired = meals.stream().filter(meal -> meal.isShownExpired).toList();
     int accepted = (int) expired.stream().filter(meal -> meal.isAccepted).count();
-    return Map.of(CoverageMark.ORDER_EXPIRED, expired.size(), CoverageMark.EXPIRED_THOUGH_ACCEPTED, accepted);
+    return Map.of(
+        CoverageMark.ORDER_EXPIRED, expired.size(), CoverageMark.EXPIRED_THOUGH_ACCEPTED, accepted);
   }
 }

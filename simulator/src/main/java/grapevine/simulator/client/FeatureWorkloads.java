@@ -1,15 +1,19 @@
 package grapevine.simulator.client;
 
+import grapevine.simulator.check.AdminDecisionModel;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.OversellingChecker;
-import grapevine.simulator.check.AdminDecisionModel;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** All workloads other than placing orders and changing their status: messages, accounts, restaurant management, deliveries and order expiry. Each workload checks its answers during the run, and again at the end. */
+/**
+ * All workloads other than placing orders and changing their status: messages, accounts, restaurant
+ * management, deliveries and order expiry. Each workload checks its answers during the run, and
+ * again at the end.
+ */
 public final class FeatureWorkloads {
   private static final double PRESENT = 0.5;
 

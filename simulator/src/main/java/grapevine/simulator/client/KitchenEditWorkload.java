@@ -6,16 +6,16 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
-import grapevine.ordering.restaurants.ConfiguredDish;
-import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -26,7 +26,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Simulates two owners who edit one restaurant concurrently. Every value that they set is a unique number, so the value shows who set it. An owner must never see a value that they have already replaced, or the default value after their own edit was acknowledged. */
+/**
+ * Simulates two owners who edit one restaurant concurrently. Every value that they set is a unique
+ * number, so the value shows who set it. An owner must never see a value that they have already
+ * replaced, or the default value after their own edit was acknowledged.
+ */
 final class KitchenEditWorkload extends Workload {
   private static final String RESTAURANT = "dh1-3le-burger";
   private static final long PAUSE_MICROS = 500 * VirtualTimeScheduler.MILLI;
@@ -121,7 +125,8 @@ final class KitchenEditWorkload extends Workload {
     String id = DerivedIds.dishId(hash);
     dishes.add(id);
     owner.self.update(
-        new Request(hash, atMillis -> new RestaurantEdit.AddDish(RESTAURANT, id, dish(0), atMillis)),
+        new Request(
+            hash, atMillis -> new RestaurantEdit.AddDish(RESTAURANT, id, dish(0), atMillis)),
         () -> owner.knownDishes.add(id),
         () -> think(owner));
   }

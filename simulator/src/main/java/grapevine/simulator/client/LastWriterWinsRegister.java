@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** A model of a value that several clients set with causal updates, where the newest update wins (rule R9). The final value must not be one that its own writer later replaced. */
+/**
+ * A model of a value that several clients set with causal updates, where the newest update wins
+ * (rule R9). The final value must not be one that its own writer later replaced.
+ */
 final class LastWriterWinsRegister<T> {
   private final String name;
   private final T first;

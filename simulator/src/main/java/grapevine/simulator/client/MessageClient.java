@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A simulated user who sends messages, replies to messages, and marks messages as read. A message that was acknowledged or seen once must stay visible. */
+/**
+ * A simulated user who sends messages, replies to messages, and marks messages as read. A message
+ * that was acknowledged or seen once must stay visible.
+ */
 final class MessageClient {
   private static final long THINK_MICROS = 400 * VirtualTimeScheduler.MILLI;
 

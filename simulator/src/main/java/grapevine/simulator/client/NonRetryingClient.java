@@ -4,8 +4,8 @@ import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.Token;
-import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FrontEndMachine;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.Optional;
@@ -69,7 +69,8 @@ public final class NonRetryingClient {
   private void call(boolean isUpdate, LongFunction<FrontEndInput> input, Runnable next) {
     long start = world.timeline().nowMicros();
     open = Optional.of(new Call(isUpdate, 0, start, 0));
-    random.pick(world.frontEnds())
+    random
+        .pick(world.frontEnds())
         .call(
             input,
             outcome -> {

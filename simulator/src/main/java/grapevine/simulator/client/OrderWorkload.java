@@ -2,12 +2,12 @@ package grapevine.simulator.client;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.history.HistoryEvent;
 import grapevine.simulator.history.ObservedOrder;
-import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FrontEndMachine;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;

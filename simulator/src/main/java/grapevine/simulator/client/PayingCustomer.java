@@ -3,9 +3,9 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A simulated customer who places one order for online payment, and then pays, hesitates, changes their mind or leaves. */
+/**
+ * A simulated customer who places one order for online payment, and then pays, hesitates, changes
+ * their mind or leaves.
+ */
 final class PayingCustomer {
   private static final long LOOK_MICROS = 120 * VirtualTimeScheduler.MILLI;
   private static final long DITHER_MICROS = 500 * VirtualTimeScheduler.MILLI;
@@ -185,6 +188,7 @@ final class PayingCustomer {
 
   /** The front end has allowed it on what the customer saw last, which may be old by now. */
   private void cancel() {
-    workload.move(workload.beside(client), purchase, OrderTransition.CUSTOMER_CANCELS, null, () -> {});
+    workload.move(
+        workload.beside(client), purchase, OrderTransition.CUSTOMER_CANCELS, null, () -> {});
   }
 }

@@ -17,7 +17,12 @@ import grapevine.simulator.history.ObservedPurchase;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.Optional;
 
-/** Simulates users who find that a cluster restored from a backup has forgotten their payments and refunds. The owner requests each missing refund again, and customers pay again on every payment page that their orders show. None of this may move money a second time, which {@link MoneyChecker} checks. */
+/**
+ * Simulates users who find that a cluster restored from a backup has forgotten their payments and
+ * refunds. The owner requests each missing refund again, and customers pay again on every payment
+ * page that their orders show. None of this may move money a second time, which {@link
+ * MoneyChecker} checks.
+ */
 record PaymentRetriesAfterRestore(PaymentWorkload workload) {
   private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
 

@@ -4,24 +4,24 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
+import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.WorkListEntry;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.ProviderCall;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.MoneyChecker;
@@ -41,7 +41,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Generates load for invariants 34 and 35. Customers pay online, two cooks work, and an owner issues refunds, while the real outboxes call a {@link SimulatedPaymentProvider}. At the end, the cooks finish every order, and the clock is fast-forwarded until no work is left. {@link MoneyChecker} checks each order. */
+/**
+ * Generates load for invariants 34 and 35. Customers pay online, two cooks work, and an owner
+ * issues refunds, while the real outboxes call a {@link SimulatedPaymentProvider}. At the end, the
+ * cooks finish every order, and the clock is fast-forwarded until no work is left. {@link
+ * MoneyChecker} checks each order.
+ */
 public final class PaymentWorkload extends Workload {
   static final String RESTAURANT = "pie-shop";
   static final int ORDERS_MAX = 10;
@@ -96,7 +101,8 @@ public final class PaymentWorkload extends Workload {
     this.clock = clock;
     this.provider = provider;
     this.outboxes =
-        new SimulatedOutboxJobs(world, clock, provider, this::performers, calls, tries, this::reached);
+        new SimulatedOutboxJobs(
+            world, clock, provider, this::performers, calls, tries, this::reached);
   }
 
   private Map<Task.Kind, ActionPerformer> performers(PaymentProvider called) {
@@ -140,13 +146,16 @@ public final class PaymentWorkload extends Workload {
     provider.heal();
     customers
         .values()
-        .forEach(customer -> new PaymentRetriesAfterRestore(again).refundAgain(customer.purchase()));
+        .forEach(
+            customer -> new PaymentRetriesAfterRestore(again).refundAgain(customer.purchase()));
     return again;
   }
 
   public void goOn() {
     work();
-    customers.values().forEach(customer -> new PaymentRetriesAfterRestore(this).payAgain(customer.purchase()));
+    customers
+        .values()
+        .forEach(customer -> new PaymentRetriesAfterRestore(this).payAgain(customer.purchase()));
   }
 
   /** What keeps the cluster from resting; empty if there is nothing. */
@@ -249,7 +258,11 @@ public final class PaymentWorkload extends Workload {
    * @param paidOnline as in {@link OrderCommand}
    */
   void move(
-      SequentialClient who, ObservedPurchase purchase, OrderTransition move, Boolean paidOnline, Runnable then) {
+      SequentialClient who,
+      ObservedPurchase purchase,
+      OrderTransition move,
+      Boolean paidOnline,
+      Runnable then) {
     if (move == OrderTransition.KITCHEN_IS_DONE) {
       cooked.add(purchase);
     }
@@ -417,12 +430,14 @@ public final class PaymentWorkload extends Workload {
     reachedIf(wasPaid && found.order().isHidden(), CoverageMark.HELD_AFTER_THE_END);
     reachedIf(wasPaid && payment.method() != PaymentMethod.ONLINE, CoverageMark.DOOR_BEAT_A_HOLD);
     reachedIf(
-        found.order().isHidden() && found.exactStatus() == OrderStatus.EXPIRED, CoverageMark.ENDED_UNPAID);
+        found.order().isHidden() && found.exactStatus() == OrderStatus.EXPIRED,
+        CoverageMark.ENDED_UNPAID);
     reachedIf(
         isCompleted && payment.method() == PaymentMethod.ONLINE && !isTaken,
         CoverageMark.COOKED_AFTER_RELEASE);
     reachedIf(
-        isCompleted && checker(purchase).unpaidPence(found.order()) > 0, CoverageMark.FOOD_WITHOUT_MONEY);
+        isCompleted && checker(purchase).unpaidPence(found.order()) > 0,
+        CoverageMark.FOOD_WITHOUT_MONEY);
     for (OrderPayment.Refunded refund : payment.refunds()) {
       reachedIf(refund.automatic(), CoverageMark.REFUNDED_BY_ITSELF);
       reachedIf(refund.state() == Refund.State.FAILED, CoverageMark.REFUND_OWED);

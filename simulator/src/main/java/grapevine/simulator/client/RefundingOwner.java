@@ -7,16 +7,16 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
-import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
-import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
@@ -24,7 +24,11 @@ import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.List;
 
-/** The restaurant owner in a {@link PaymentWorkload}, who is also the cluster's operator. The owner issues refunds, sometimes from two screens concurrently or in the payment provider's dashboard. The owner also repays failed refunds and corrects orders. */
+/**
+ * The restaurant owner in a {@link PaymentWorkload}, who is also the cluster's operator. The owner
+ * issues refunds, sometimes from two screens concurrently or in the payment provider's dashboard.
+ * The owner also repays failed refunds and corrects orders.
+ */
 final class RefundingOwner {
   private static final long LOOK_MICROS = 200 * VirtualTimeScheduler.MILLI;
   private static final Viewer OPERATOR = new Viewer("owner", "owner", Role.OPERATOR);
@@ -77,7 +81,8 @@ final class RefundingOwner {
     if (isCompleted && random.chance(0.15)) {
       correct(purchase);
     } else if (!found.exactStatus().isLost() && random.chance(0.05)) {
-      workload.move(workload.beside(owner), purchase, OrderTransition.OPERATOR_CANCELS, null, () -> {});
+      workload.move(
+          workload.beside(owner), purchase, OrderTransition.OPERATOR_CANCELS, null, () -> {});
     }
     if (random.chance(0.05)) {
       workload.later(LOOK_MICROS, () -> refundInDashboard(purchase));
@@ -124,11 +129,14 @@ final class RefundingOwner {
     Hash128 hash = DerivedIds.callId(owner.name, "repay " + purchase.orderId() + refundId);
     workload
         .beside(owner)
-        .force(new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId)), result -> {});
+        .force(
+            new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId)),
+            result -> {});
   }
 
   private void correct(ObservedPurchase purchase) {
-    List<RemoveOrderItems.RemainingQuantity> left = List.of(new RemoveOrderItems.RemainingQuantity(0, 1));
+    List<RemoveOrderItems.RemainingQuantity> left =
+        List.of(new RemoveOrderItems.RemainingQuantity(0, 1));
     workload
         .beside(owner)
         .update(

@@ -4,21 +4,21 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.Operation;
 import grapevine.ordering.orders.AdjustReservation;
-import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.ReservationLevel;
 import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.restaurants.SetStock;
@@ -30,8 +30,8 @@ import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherFacts;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.OversellingChecker;
 import grapevine.simulator.check.OversellingChecker.Amount;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -46,7 +46,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Generates load for invariant 31. Customers compete for a few pies, a voucher and the capacity of one 15-minute slot, and cancel while a slow cook starts their orders. Replica managers then release what those orders reserved. {@link OversellingChecker} checks each decision. This class checks that the counts follow the decisions, and that the final counts match what the orders really reserve. */
+/**
+ * Generates load for invariant 31. Customers compete for a few pies, a voucher and the capacity of
+ * one 15-minute slot, and cancel while a slow cook starts their orders. Replica managers then
+ * release what those orders reserved. {@link OversellingChecker} checks each decision. This class
+ * checks that the counts follow the decisions, and that the final counts match what the orders
+ * really reserve.
+ */
 public final class ReservationWorkload extends Workload {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";
@@ -81,7 +87,8 @@ public final class ReservationWorkload extends Workload {
   private boolean isInspected;
   private int stopped;
 
-  ReservationWorkload(World world, OversellingChecker decisions, SeededRandom random, boolean isOneDiskEnough) {
+  ReservationWorkload(
+      World world, OversellingChecker decisions, SeededRandom random, boolean isOneDiskEnough) {
     super(world, random, isOneDiskEnough);
     this.decisions = decisions;
     owner = new SequentialClient("pantry's owner", this, random.fork("owner"));
@@ -136,7 +143,8 @@ public final class ReservationWorkload extends Workload {
           require(collected.contains(adjustment.orderId()), "still in the kitchen: " + adjustment);
           excepted.add(adjustment.orderId());
         }
-        (adjustment.to() == ReservationLevel.ALL ? takenAgain : givenBack).add(adjustment.orderId());
+        (adjustment.to() == ReservationLevel.ALL ? takenAgain : givenBack)
+            .add(adjustment.orderId());
         Optional.ofNullable(lateCooks.remove(adjustment.orderId()))
             .ifPresent(cook -> owner.after(2 * PAUSE_MICROS, cook));
         world.replica(replica).force(adjustment.toUpdate());
@@ -205,7 +213,9 @@ public final class ReservationWorkload extends Workload {
         () -> {
           if (own.chance(0.9)) {
             OrderTransition last =
-                own.chance(0.1) ? OrderTransition.CUSTOMER_COLLECTS : OrderTransition.RESTAURANT_CANCELS;
+                own.chance(0.1)
+                    ? OrderTransition.CUSTOMER_COLLECTS
+                    : OrderTransition.RESTAURANT_CANCELS;
             cook.after(PAUSE_MICROS, () -> move(cook, order, last, () -> {}));
           }
         };
@@ -265,7 +275,9 @@ public final class ReservationWorkload extends Workload {
     }
     boolean isCooked =
         found.order().events().stream().anyMatch(event -> event.status().equals("PREPARING"));
-    return isCooked && !isStopped(found.order()) ? ReservationLevel.PORTIONS : ReservationLevel.NOTHING;
+    return isCooked && !isStopped(found.order())
+        ? ReservationLevel.PORTIONS
+        : ReservationLevel.NOTHING;
   }
 
   private static boolean isStopped(Order order) {
@@ -286,13 +298,15 @@ public final class ReservationWorkload extends Workload {
             .orElse(0);
     int places =
         state
-            .fact(OrderFacts.quartersKey(RESTAURANT, QuarterHour.dayOf(QUARTER)), QuartersFact.class)
+            .fact(
+                OrderFacts.quartersKey(RESTAURANT, QuarterHour.dayOf(QUARTER)), QuartersFact.class)
             .orElse(QuartersFact.NONE)
             .taken(QUARTER);
     Amount counted = new Amount(pies, uses, places);
     Amount decided = decisions.takenAt(state.timestamps().value().forced());
     if (!counted.equals(decided)) {
-      throw new InvariantViolated(OversellingChecker.NAME, counted + " are counted, not " + decided);
+      throw new InvariantViolated(
+          OversellingChecker.NAME, counted + " are counted, not " + decided);
     }
     return counted;
   }

@@ -20,7 +20,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** A simulated client that places orders and reads each one back. It retries an order with the same idempotency key until it gets an answer. When the cluster is lost and restored from a backup, the client continues on the new cluster with its old token. */
+/**
+ * A simulated client that places orders and reads each one back. It retries an order with the same
+ * idempotency key until it gets an answer. When the cluster is lost and restored from a backup, the
+ * client continues on the new cluster with its old token.
+ */
 public final class RestoreSurvivingClient {
   private static final long PAUSE_MICROS = 30 * VirtualTimeScheduler.MILLI;
 
@@ -112,7 +116,8 @@ public final class RestoreSurvivingClient {
    * @param next gets the completion, or null if there was no answer
    */
   private void call(World in, LongFunction<FrontEndInput> input, Consumer<Completion> next) {
-    random.pick(in.frontEnds())
+    random
+        .pick(in.frontEnds())
         .call(
             input,
             outcome -> {

@@ -4,11 +4,15 @@ import grapevine.protocol.Token;
 import grapevine.simulator.client.WriteAttempt.End;
 import grapevine.simulator.history.HistoryEvent.Result;
 import grapevine.simulator.history.ObservedOrder;
-import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FrontEndMachine;
+import grapevine.simulator.world.SeededRandom;
 import java.util.List;
 
-/** All attempts at one write. They usually run in sequence; sometimes two run concurrently, and sometimes one more follows a success. They may go through different front ends. The idempotency key ensures that they take effect only once. */
+/**
+ * All attempts at one write. They usually run in sequence; sometimes two run concurrently, and
+ * sometimes one more follows a success. They may go through different front ends. The idempotency
+ * key ensures that they take effect only once.
+ */
 final class RetriedWrite {
   private static final int TRIES_MAX = 4;
 
@@ -30,7 +34,12 @@ final class RetriedWrite {
   private boolean isRepeated;
   private List<ObservedOrder> seen = List.of();
 
-  RetriedWrite(ClientWrite write, SimulatedSession session, OrderWorkload workload, SeededRandom own, Ended whenDone) {
+  RetriedWrite(
+      ClientWrite write,
+      SimulatedSession session,
+      OrderWorkload workload,
+      SeededRandom own,
+      Ended whenDone) {
     this.write = write;
     this.session = session;
     this.workload = workload;

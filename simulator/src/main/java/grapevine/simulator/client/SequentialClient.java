@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** A simulated client that makes one call at a time, through any front end, and passes the token from each call to the next. It retries an update with the same call id but newly generated facts. */
+/**
+ * A simulated client that makes one call at a time, through any front end, and passes the token
+ * from each call to the next. It retries an update with the same call id but newly generated facts.
+ */
 final class SequentialClient {
   private static final int TRIES_MAX = 3;
   private static final long RETRY_MICROS = 100 * VirtualTimeScheduler.MILLI;
@@ -210,7 +213,8 @@ final class SequentialClient {
             whenDone.accept(completion);
           }
         };
-    random.pick(workload.world.frontEnds())
+    random
+        .pick(workload.world.frontEnds())
         .call(
             input,
             outcome -> {

@@ -1,13 +1,13 @@
 package grapevine.simulator.client;
 
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.AccountPermissions;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
@@ -20,7 +20,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** One kitchen tablet in a {@link PaymentWorkload}. It advances the orders that it sees, and collects the amount that each order shows as due. Some of its commands arrive long after the order has changed, as they would after a network partition. */
+/**
+ * One kitchen tablet in a {@link PaymentWorkload}. It advances the orders that it sees, and
+ * collects the amount that each order shows as due. Some of its commands arrive long after the
+ * order has changed, as they would after a network partition.
+ */
 final class SimulatedKitchenTablet {
   private static final long LOOK_MICROS = 250 * VirtualTimeScheduler.MILLI;
   private static final long LATE_MICROS = 600 * VirtualTimeScheduler.MILLI;
@@ -29,7 +33,8 @@ final class SimulatedKitchenTablet {
           "cook",
           "cook",
           Role.CUSTOMER,
-          new AccountPermissions(new TreeMap<>(Map.of(PaymentWorkload.RESTAURANT, StaffRole.COOK)), false));
+          new AccountPermissions(
+              new TreeMap<>(Map.of(PaymentWorkload.RESTAURANT, StaffRole.COOK)), false));
 
   private final PaymentWorkload workload;
   private final SequentialClient tablet;
@@ -44,7 +49,8 @@ final class SimulatedKitchenTablet {
   }
 
   static OrderQuery.ListKitchenOrders inbox(boolean isOpenOnly, int limit) {
-    return new OrderQuery.ListKitchenOrders(PaymentWorkload.RESTAURANT, COOK, isOpenOnly, limit, null);
+    return new OrderQuery.ListKitchenOrders(
+        PaymentWorkload.RESTAURANT, COOK, isOpenOnly, limit, null);
   }
 
   void look() {
@@ -70,7 +76,8 @@ final class SimulatedKitchenTablet {
         if (random.chance(0.05)) {
           workload.letExpire(order.id());
         }
-        move(order, fails ? OrderTransition.RESTAURANT_REJECTS : OrderTransition.RESTAURANT_ACCEPTS);
+        move(
+            order, fails ? OrderTransition.RESTAURANT_REJECTS : OrderTransition.RESTAURANT_ACCEPTS);
       }
       case "ACCEPTED" -> move(order, OrderTransition.KITCHEN_STARTS);
       case "PREPARING" -> {
@@ -81,7 +88,10 @@ final class SimulatedKitchenTablet {
       }
       case "READY" ->
           move(
-              order, random.chance(0.2) ? OrderTransition.RESTAURANT_CANCELS : OrderTransition.CUSTOMER_COLLECTS);
+              order,
+              random.chance(0.2)
+                  ? OrderTransition.RESTAURANT_CANCELS
+                  : OrderTransition.CUSTOMER_COLLECTS);
       default -> {}
     }
   }
@@ -97,7 +107,8 @@ final class SimulatedKitchenTablet {
 
   private void shorten(Order seen) {
     int pies = random.chance(0.8) ? 1 : 0;
-    List<RemoveOrderItems.RemainingQuantity> left = List.of(new RemoveOrderItems.RemainingQuantity(0, pies));
+    List<RemoveOrderItems.RemainingQuantity> left =
+        List.of(new RemoveOrderItems.RemainingQuantity(0, pies));
     Request request =
         new Request(
             DerivedIds.callId(tablet.name, seen.id() + " has " + pies),

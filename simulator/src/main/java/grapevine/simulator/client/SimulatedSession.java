@@ -3,8 +3,8 @@ package grapevine.simulator.client;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A simulated client session that runs one operation at a time and keeps one token. Its next operation depends on the seed and on the answers so far, but never on the kinds of faults. */
+/**
+ * A simulated client session that runs one operation at a time and keeps one token. Its next
+ * operation depends on the seed and on the answers so far, but never on the kinds of faults.
+ */
 final class SimulatedSession {
   private static final int LIST_LIMIT = 100;
 
@@ -109,7 +112,8 @@ final class SimulatedSession {
   private void place(SeededRandom own, boolean isInHaste, Runnable then) {
     String key = name + "-" + position;
     boolean byTelephone = workload.takesTelephoneOrders() && own.chance(0.2);
-    ClientWrite write = ClientWrite.placing(name, key, own.between(1, 9) + " burgers for " + key, byTelephone);
+    ClientWrite write =
+        ClientWrite.placing(name, key, own.between(1, 9) + " burgers for " + key, byTelephone);
     placedOrders.add(write.order());
     known.add(write.order());
     perform(
@@ -133,7 +137,8 @@ final class SimulatedSession {
         own,
         seen -> {
           List<OrderTransition> legal =
-              seen.map(it -> ClientWrite.legalMoves(it.status(), FulfilmentType.COLLECTION)).orElse(List.of());
+              seen.map(it -> ClientWrite.legalMoves(it.status(), FulfilmentType.COLLECTION))
+                  .orElse(List.of());
           if (legal.isEmpty()) {
             think();
           } else {
@@ -151,7 +156,8 @@ final class SimulatedSession {
         : own.pick(known);
   }
 
-  private void perform(ClientWrite write, SeededRandom own, boolean isInHaste, Consumer<Boolean> then) {
+  private void perform(
+      ClientWrite write, SeededRandom own, boolean isInHaste, Consumer<Boolean> then) {
     int at = position++;
     workload.record(
         new WriteInvoked(
@@ -180,7 +186,8 @@ final class SimulatedSession {
         own,
         List.of(order.orderId()),
         WriteAttempt.question(order),
-        answer -> WriteAttempt.answered(answer, workload.attemptLog).map(List::of).orElse(List.of()),
+        answer ->
+            WriteAttempt.answered(answer, workload.attemptLog).map(List::of).orElse(List.of()),
         seen -> then.accept(seen.stream().findFirst()));
   }
 

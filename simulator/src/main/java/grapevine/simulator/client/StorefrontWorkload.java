@@ -22,20 +22,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Simulates two managers of a restaurant that has no map position. From separate devices, they choose its delivery districts and its drivers, and reply to a review. */
+/**
+ * Simulates two managers of a restaurant that has no map position. From separate devices, they
+ * choose its delivery districts and its drivers, and reply to a review.
+ */
 final class StorefrontWorkload extends Workload {
-  static final String RESTAURANT =
-      DerivedIds.restaurantId(DerivedIds.callId("leeds", "open"));
+  static final String RESTAURANT = DerivedIds.restaurantId(DerivedIds.callId("leeds", "open"));
 
   private static final long PAUSE_MICROS = 500 * VirtualTimeScheduler.MILLI;
   private static final Hash128 REVIEW = DerivedIds.callId("critic", "review");
-  private static final String REVIEWED =
-      DerivedIds.orderId(DerivedIds.callId("critic", "order"));
+  private static final String REVIEWED = DerivedIds.orderId(DerivedIds.callId("critic", "order"));
 
   private final List<SequentialClient> managers = List.of(client("m1"), client("m2"));
-  private final LastWriterWinsRegister<RestaurantProfile> profile = new LastWriterWinsRegister<>("the profile", null);
-  private final LastWriterWinsRegister<DriverPolicy> drivers = new LastWriterWinsRegister<>("the choice of drivers", DriverPolicy.PUBLIC);
-  private final LastWriterWinsRegister<String> reply = new LastWriterWinsRegister<>("the answer to the review", null);
+  private final LastWriterWinsRegister<RestaurantProfile> profile =
+      new LastWriterWinsRegister<>("the profile", null);
+  private final LastWriterWinsRegister<DriverPolicy> drivers =
+      new LastWriterWinsRegister<>("the choice of drivers", DriverPolicy.PUBLIC);
+  private final LastWriterWinsRegister<String> reply =
+      new LastWriterWinsRegister<>("the answer to the review", null);
   private boolean isReviewed;
   private int numbers;
 

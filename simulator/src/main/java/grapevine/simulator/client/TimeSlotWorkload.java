@@ -4,23 +4,23 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.ordering.orders.RemoveOrderItems;
-import grapevine.simulator.check.InvariantViolated;
+import grapevine.ordering.orders.SetSlotCapacity;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
@@ -31,7 +31,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Simulates customers who all order for about the same time, at a restaurant that limits its orders per 15-minute slot. Two cooks remove dishes from the same orders. No slot may have more orders than the limit, a removed dish may not reappear, and an order's total must always match its lines. */
+/**
+ * Simulates customers who all order for about the same time, at a restaurant that limits its orders
+ * per 15-minute slot. Two cooks remove dishes from the same orders. No slot may have more orders
+ * than the limit, a removed dish may not reappear, and an order's total must always match its
+ * lines.
+ */
 final class TimeSlotWorkload extends Workload {
   private static final String RESTAURANT = "diner";
   private static final long PAUSE_MICROS = 400 * VirtualTimeScheduler.MILLI;
@@ -110,8 +115,7 @@ final class TimeSlotWorkload extends Workload {
   private void limit() {
     owner.force(
         new Request(
-            DerivedIds.callId(owner.name, "limit"),
-            at -> new SetSlotCapacity(RESTAURANT, LIMIT)),
+            DerivedIds.callId(owner.name, "limit"), at -> new SetSlotCapacity(RESTAURANT, LIMIT)),
         result -> {
           isLimited = result.isPresent();
           owner.after(PAUSE_MICROS, () -> open());
@@ -159,7 +163,9 @@ final class TimeSlotWorkload extends Workload {
     meal.isAsked = true;
     SequentialClient customer = meal.customer;
     OrderTransition move =
-        customer.random().chance(0.5) ? OrderTransition.CUSTOMER_DECLINES : OrderTransition.OPERATOR_CANCELS;
+        customer.random().chance(0.5)
+            ? OrderTransition.CUSTOMER_DECLINES
+            : OrderTransition.OPERATOR_CANCELS;
     customer.update(
         command("cancel", meal, move),
         isDone -> {
@@ -180,7 +186,10 @@ final class TimeSlotWorkload extends Workload {
     OrderTiming timing = new OrderTiming(20, 0, wanted, wanted - QuarterHour.MILLIS);
     Basket.Extras extras = new Basket.Extras(DISCOUNT, null, null, timing, null);
     return new Basket(
-            RESTAURANT, "The Diner", FulfilmentType.COLLECTION, List.of(line("soup"), line("bread")))
+            RESTAURANT,
+            "The Diner",
+            FulfilmentType.COLLECTION,
+            List.of(line("soup"), line("bread")))
         .order(DerivedIds.orderId(hash), customer, hash, atMillis, extras);
   }
 
@@ -220,7 +229,10 @@ final class TimeSlotWorkload extends Workload {
             DerivedIds.callId(cook.name, meal.orderId),
             atMillis ->
                 new RemoveOrderItems(
-                    meal.orderId, List.of(new RemoveOrderItems.RemainingQuantity(line, left)), null, atMillis)),
+                    meal.orderId,
+                    List.of(new RemoveOrderItems.RemainingQuantity(line, left)),
+                    null,
+                    atMillis)),
         isDone -> {
           if (isDone) {
             shortened++;

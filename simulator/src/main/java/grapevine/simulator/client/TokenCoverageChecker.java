@@ -4,7 +4,11 @@ import grapevine.protocol.PendingWrite;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
 
-/** Checks rule R3 from the client's side: a new token covers everything that the old token covered. A pending write may have become part of the token's timestamp. Only a query that shows the pending write may remove it from the token. */
+/**
+ * Checks rule R3 from the client's side: a new token covers everything that the old token covered.
+ * A pending write may have become part of the token's timestamp. Only a query that shows the
+ * pending write may remove it from the token.
+ */
 final class TokenCoverageChecker {
   private TokenCoverageChecker() {}
 

@@ -14,15 +14,19 @@ import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.FrontEndMachine;
+import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Simulates clients that compete to register the same unique names. Each name must have one winner, and all other clients must be rejected. A retry with the same idempotency key must get the same answer. A rejected call must have no effect. */
+/**
+ * Simulates clients that compete to register the same unique names. Each name must have one winner,
+ * and all other clients must be rejected. A retry with the same idempotency key must get the same
+ * answer. A rejected call must have no effect.
+ */
 public final class UniqueNameWorkload extends Workload {
   private static final int TRIES_MAX = 3;
   private static final long PAUSE_MICROS = 400 * VirtualTimeScheduler.MILLI;
@@ -89,7 +93,8 @@ public final class UniqueNameWorkload extends Workload {
     Payload payload = Payload.of(Json.bytes(operation));
     // Some calls depend on what the racer has seen, others on nothing.
     Token token = random.chance(0.7) ? tokens.getOrDefault(race.racer, Token.EMPTY) : Token.EMPTY;
-    random.pick(world.frontEnds())
+    random
+        .pick(world.frontEnds())
         .call(
             call ->
                 new FrontEndInput.Forced(

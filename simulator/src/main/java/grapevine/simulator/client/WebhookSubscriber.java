@@ -2,18 +2,18 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.ActionPerformer;
+import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import java.util.ArrayList;
@@ -21,7 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A simulated point-of-sale system that has registered a webhook and is sometimes down. It must receive every order event at least once, always with the same event id, and no event for an unpaid order. It replaces the real HTTP webhook sender. */
+/**
+ * A simulated point-of-sale system that has registered a webhook and is sometimes down. It must
+ * receive every order event at least once, always with the same event id, and no event for an
+ * unpaid order. It replaces the real HTTP webhook sender.
+ */
 final class WebhookSubscriber implements ActionPerformer {
   private static final long RETRY_MILLIS = 10_000;
   private static final long REGISTER_MICROS = 100 * VirtualTimeScheduler.MILLI;

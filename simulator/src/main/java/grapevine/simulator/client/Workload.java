@@ -10,15 +10,18 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.Payload;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.world.SeededRandom;
 import grapevine.simulator.world.World;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** A group of simulated users who interact while faults are injected, and who check the results afterwards. */
+/**
+ * A group of simulated users who interact while faults are injected, and who check the results
+ * afterwards.
+ */
 public abstract class Workload {
   static final PasswordHash PASSWORD = new PasswordHash("$argon2id$");
   static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);

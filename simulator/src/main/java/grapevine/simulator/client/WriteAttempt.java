@@ -3,9 +3,9 @@ package grapevine.simulator.client;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -22,7 +22,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** One attempt at a write through one front end. Like the real API, it first looks up the order and the outcome of the idempotency key, then checks that the change is allowed, and then sends an update. */
+/**
+ * One attempt at a write through one front end. Like the real API, it first looks up the order and
+ * the outcome of the idempotency key, then checks that the change is allowed, and then sends an
+ * update.
+ */
 final class WriteAttempt {
   /** Longer than the deadlines of the two calls that the front end makes. */
   static final long CLIENT_LIMIT_MICROS = 5 * VirtualTimeScheduler.SECOND;

@@ -34,7 +34,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The committed rows of a simulated replica, and the answers to order queries. It follows the API contract but shares no code with the real state, so that the two can be compared. Lists have only one page. */
+/**
+ * The committed rows of a simulated replica, and the answers to order queries. It follows the API
+ * contract but shares no code with the real state, so that the two can be compared. Lists have only
+ * one page.
+ */
 final class CommittedOrders {
   private static final Comparator<Fact> BY_TIME =
       Comparator.comparingLong(Fact::atMillis).thenComparing(fact -> fact.row.callId());

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The base class of the in-memory disks: it stores the log, the members and the timestamps, with transactions. A subclass adds the application state. */
+/**
+ * The base class of the in-memory disks: it stores the log, the members and the timestamps, with
+ * transactions. A subclass adds the application state.
+ */
 abstract class JournalInMemory implements Disk {
   final MemberId me;
   // The core appends the records of each origin in sequence.

@@ -2,11 +2,11 @@ package grapevine.simulator.disk;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.RowsInMemory;
+import grapevine.ordering.execution.ForcedRules;
 import grapevine.ordering.outbox.LastBatch;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An in-memory disk with a simplified application state. The fields of this class contain the committed state, and only a commit changes them. */
+/**
+ * An in-memory disk with a simplified application state. The fields of this class contain the
+ * committed state, and only a commit changes them.
+ */
 public final class MemoryDisk extends JournalInMemory {
   private final CommittedOrders orders = new CommittedOrders();
   // The same rows for the real readers, which answer the queries that CommittedOrders does not.

@@ -13,7 +13,10 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.Value;
 import java.util.Optional;
 
-/** A simulated disk that one process has opened. It gives the protocol core access to storage, and answers queries from the committed state. */
+/**
+ * A simulated disk that one process has opened. It gives the protocol core access to storage, and
+ * answers queries from the committed state.
+ */
 public interface OpenDisk extends AutoCloseable {
   /** The state of the disk when it was opened. */
   DurableState recovered();

@@ -1,12 +1,15 @@
 package grapevine.simulator.disk;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.OperationRow;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads the lists of open orders from the committed state of a simulated disk, using the production code. */
+/**
+ * Reads the lists of open orders from the committed state of a simulated disk, using the production
+ * code.
+ */
 public interface OpenOrderListReader {
   <T> T read(CommittedStateSource.Reading<T> reading);
 

@@ -1,14 +1,14 @@
 package grapevine.simulator.disk;
 
-import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.answer.QueryCaches;
-import grapevine.ordering.restaurants.CatalogueQueries;
-import grapevine.ordering.places.OpenDataMode;
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.execution.OrderingState;
+import grapevine.ordering.places.OpenDataMode;
+import grapevine.ordering.restaurants.CatalogueQueries;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
+import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.WrittenRows;
@@ -20,7 +20,11 @@ import grapevine.protocol.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An in-memory disk that runs the real {@link OrderingState}. Simulations of erasure need it, because the simplified state of {@link MemoryDisk} cannot erase data. After a crash, it rolls back the open transaction by executing the committed records again. */
+/**
+ * An in-memory disk that runs the real {@link OrderingState}. Simulations of erasure need it,
+ * because the simplified state of {@link MemoryDisk} cannot erase data. After a crash, it rolls
+ * back the open transaction by executing the committed records again.
+ */
 public final class OrderingStateDisk extends JournalInMemory {
   private final List<LogRecord> executed = new ArrayList<>();
   private OrderingState state = replayed();
@@ -54,8 +58,7 @@ public final class OrderingStateDisk extends JournalInMemory {
 
   private final class OpenValue extends Opened implements OpenOrderListReader {
     private final QueryEngine answering =
-        new QueryEngine(
-            me, CatalogueQueries.builtIn(), new QueryCaches(), OpenDataMode.OFFLINE);
+        new QueryEngine(me, CatalogueQueries.builtIn(), new QueryCaches(), OpenDataMode.OFFLINE);
     private ReadView committed = view();
 
     @Override

@@ -4,10 +4,10 @@ import grapevine.database.ClusterRestore;
 import grapevine.database.QueryReader;
 import grapevine.database.ReplicaDatabase;
 import grapevine.database.SnapshotInstall;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.ExecutedOperations;
@@ -23,7 +23,10 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A simulated disk that uses the real SQLite database, in its own directory. It is slow. Tests compare {@link MemoryDisk} with it. */
+/**
+ * A simulated disk that uses the real SQLite database, in its own directory. It is slow. Tests
+ * compare {@link MemoryDisk} with it.
+ */
 public final class SqliteDisk implements Disk {
   /** A small number, so that a run writes the tables often and may crash before and after. */
   private static final int RECENT_MAX = 8;

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  * @param evidence the last paragraph, which names classes, tests and scenarios
  */
 record ProtocolRule(String name, String title, List<String> paragraphs, String evidence) {
-  private static final Pattern HEADING =
-      Pattern.compile("### (R\\d+[ab]?)\\. (.*)");
+  private static final Pattern HEADING = Pattern.compile("### (R\\d+[ab]?)\\. (.*)");
 
   /** Reads all rules from the text of protocol.md. */
   static List<ProtocolRule> allOf(String protocol) {

@@ -3,7 +3,11 @@ package grapevine.simulator.history;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.Locale;
 
-/** The consistency guarantees that clients get. A separate guarantee that an order's status never goes backwards is not needed: the status is the join of the visible writes, and a write stays visible once it has been seen. */
+/**
+ * The consistency guarantees that clients get. A separate guarantee that an order's status never
+ * goes backwards is not needed: the status is the join of the visible writes, and a write stays
+ * visible once it has been seen.
+ */
 enum ConsistencyGuarantee {
   /** A session sees its own acknowledged writes in all later answers. */
   READ_YOUR_WRITES,

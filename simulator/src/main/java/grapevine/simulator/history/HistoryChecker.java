@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that the system keeps its consistency guarantees. It uses only what the clients see. Orders
- * never lose writes, so one pass over the operations as they complete is enough: a client must see
- * every write that it knows, and knowing a write implies knowing all its dependencies.
+ * Checks that the system keeps its consistency guarantees. It uses only what the clients see.
+ * Orders never lose writes, so one pass over the operations as they complete is enough: a client
+ * must see every write that it knows, and knowing a write implies knowing all its dependencies.
  *
  * <p>The cost of an event is proportional to the number of writes in the answer, times a 64th of
  * all writes so far.
@@ -60,7 +60,8 @@ public final class HistoryChecker {
   private void writeInvoked(HistoryEvent.WriteInvoked event) {
     ObservedSession session = session(event.session());
     ObservedWrite write = allWrites.add(event, session.known());
-    session.begins(event.position(), new InFlightOperation(session.known(), Optional.of(write), List.of()));
+    session.begins(
+        event.position(), new InFlightOperation(session.known(), Optional.of(write), List.of()));
   }
 
   private void readInvoked(HistoryEvent.ReadInvoked event) {
@@ -72,7 +73,8 @@ public final class HistoryChecker {
   private void completed(HistoryEvent.Completed event) {
     ObservedSession session = session(event.session());
     InFlightOperation operation = session.ends(event.position());
-    ObservedResponse answer = new ObservedResponse(session.name() + " at " + event.position(), event.seen(), allWrites);
+    ObservedResponse answer =
+        new ObservedResponse(session.name() + " at " + event.position(), event.seen(), allWrites);
     BitSet known = answer.addedTo(operation.known());
     requireNothingMissing(session, operation, event, answer, known);
     session.learns(known);
@@ -110,7 +112,10 @@ public final class HistoryChecker {
 
   /** Returns the promise that is broken because this write is missing. */
   private ConsistencyGuarantee brokenBy(
-      ObservedWrite missing, ObservedSession session, InFlightOperation operation, ObservedResponse answer) {
+      ObservedWrite missing,
+      ObservedSession session,
+      InFlightOperation operation,
+      ObservedResponse answer) {
     boolean wasKnown = operation.known().get(missing.number());
     if (wasKnown && missing.isOf(session.name()) && missing.isAcknowledged()) {
       return ConsistencyGuarantee.READ_YOUR_WRITES;
@@ -122,11 +127,17 @@ public final class HistoryChecker {
         answer.writes().stream()
             .filter(missing::isOfTheSameSessionAs)
             .anyMatch(later -> later.past().get(missing.number()));
-    return hasLaterShown ? ConsistencyGuarantee.MONOTONIC_WRITES : ConsistencyGuarantee.WRITES_FOLLOW_READS;
+    return hasLaterShown
+        ? ConsistencyGuarantee.MONOTONIC_WRITES
+        : ConsistencyGuarantee.WRITES_FOLLOW_READS;
   }
 
   private static void writeCompleted(
-      ObservedSession session, ObservedWrite write, Result result, ObservedResponse answer, BitSet known) {
+      ObservedSession session,
+      ObservedWrite write,
+      Result result,
+      ObservedResponse answer,
+      BitSet known) {
     write.completed(result);
     if (result == Result.OK) {
       session.owns(write);
@@ -137,7 +148,8 @@ public final class HistoryChecker {
     }
   }
 
-  private void count(ObservedSession session, InFlightOperation operation, ObservedResponse answer) {
+  private void count(
+      ObservedSession session, InFlightOperation operation, ObservedResponse answer) {
     if (operation.write().isPresent()) {
       okWrites++;
       return;

@@ -3,16 +3,18 @@ package grapevine.simulator.history;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
+import grapevine.ordering.payments.Refund;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks that the charges and refunds of one order are correct (invariant 34). It compares the payment provider's ledger with the users' actions. From the cluster it uses only the order as users see it, never the internal payment record.
+ * Checks that the charges and refunds of one order are correct (invariant 34). It compares the
+ * payment provider's ledger with the users' actions. From the cluster it uses only the order as
+ * users see it, never the internal payment record.
  *
  * @param pages the provider's statement for each page that was opened for the order
  */

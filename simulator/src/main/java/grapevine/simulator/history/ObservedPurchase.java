@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The actions that users took on one order that is paid online, and the responses that they got. */
+/**
+ * The actions that users took on one order that is paid online, and the responses that they got.
+ */
 public final class ObservedPurchase {
   private final String orderId;
   private final String customerId;

@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The contents of one response to a client. The constructor runs the checks that are the same for all clients: every order in the response consists of existing writes, each listed once. Whether a write is missing depends on the client, so {@link HistoryChecker} checks that. */
+/**
+ * The contents of one response to a client. The constructor runs the checks that are the same for
+ * all clients: every order in the response consists of existing writes, each listed once. Whether a
+ * write is missing depends on the client, so {@link HistoryChecker} checks that.
+ */
 final class ObservedResponse {
   private final String where;
   private final ObservedWrites allWrites;
@@ -58,7 +62,8 @@ final class ObservedResponse {
         allWrites
             .placing(order.order())
             .filter(this::shows)
-            .orElseThrow(() -> shows(ConsistencyGuarantee.THIN_AIR, order + ", which was never placed"));
+            .orElseThrow(
+                () -> shows(ConsistencyGuarantee.THIN_AIR, order + ", which was never placed"));
     if (!placing.body().equals(order.body())) {
       throw shows(ConsistencyGuarantee.WRONG_BODY, order + ", placed with " + placing.body());
     }
@@ -72,7 +77,9 @@ final class ObservedResponse {
         allWrites
             .find(id)
             .filter(found -> found.order().equals(order.order()))
-            .orElseThrow(() -> shows(ConsistencyGuarantee.THIN_AIR, id + " in " + order + ", never written"));
+            .orElseThrow(
+                () ->
+                    shows(ConsistencyGuarantee.THIN_AIR, id + " in " + order + ", never written"));
     if (shows(write)) {
       throw shows(ConsistencyGuarantee.DUPLICATE, write + " twice");
     }

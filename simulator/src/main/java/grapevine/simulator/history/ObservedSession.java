@@ -3,7 +3,12 @@ package grapevine.simulator.history;
 import java.util.BitSet;
 import java.util.TreeMap;
 
-/** The checker's record of one client session. It has one bit for each write that later responses to this client must include: the client's acknowledged writes, the writes it has seen, and all their dependencies. A counter per session would not be enough: a client may have to see a session's later write, but not an earlier write whose outcome is unknown. */
+/**
+ * The checker's record of one client session. It has one bit for each write that later responses to
+ * this client must include: the client's acknowledged writes, the writes it has seen, and all their
+ * dependencies. A counter per session would not be enough: a client may have to see a session's
+ * later write, but not an earlier write whose outcome is unknown.
+ */
 final class ObservedSession {
   private final String name;
   private final BitSet known = new BitSet();
@@ -54,7 +59,8 @@ final class ObservedSession {
 
   void requireNothingUnderWay() {
     if (!underWay.isEmpty()) {
-      throw ConsistencyGuarantee.UNANSWERED.broken(name + " got no answer to operations " + underWay.keySet());
+      throw ConsistencyGuarantee.UNANSWERED.broken(
+          name + " got no answer to operations " + underWay.keySet());
     }
   }
 

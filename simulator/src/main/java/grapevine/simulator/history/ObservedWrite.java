@@ -4,7 +4,11 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.history.HistoryEvent.Result;
 import java.util.BitSet;
 
-/** One write, and what clients have learned about it. The write's past is the set of writes that it depends on: no client may see the write without them. The writes that its author read just before are added to the past only when the write is acknowledged, because only then are they known. */
+/**
+ * One write, and what clients have learned about it. The write's past is the set of writes that it
+ * depends on: no client may see the write without them. The writes that its author read just before
+ * are added to the past only when the write is acknowledged, because only then are they known.
+ */
 final class ObservedWrite {
   private final int number;
   private final HistoryEvent.WriteInvoked asked;

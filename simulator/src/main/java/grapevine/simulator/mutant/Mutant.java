@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A deliberate bug, written as edits to the real source files. {@code package-info} describes its file format.
+ * A deliberate bug, written as edits to the real source files. {@code package-info} describes its
+ * file format.
  *
  * @param rule the number of the broken rule in the protocol, or of an invariant, such as I22
  * @param scenario the scenario that must catch the bug; if empty, a seed must catch it

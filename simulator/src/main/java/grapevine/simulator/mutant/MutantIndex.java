@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** The file {@code mutants/index}. Each line has the name of a mutant and, optionally, the seed that last caught it. The seed is only a hint: if it is stale or missing, a search finds a new one. */
+/**
+ * The file {@code mutants/index}. Each line has the name of a mutant and, optionally, the seed that
+ * last caught it. The seed is only a hint: if it is stale or missing, a search finds a new one.
+ */
 public final class MutantIndex {
   /** Relative to the root of the project. */
   public static final String FILE =

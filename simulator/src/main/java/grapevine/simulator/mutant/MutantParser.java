@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the text of one mutant, and rejects any line that it does not understand. Each instance can be used only once. */
+/**
+ * Parses the text of one mutant, and rejects any line that it does not understand. Each instance
+ * can be used only once.
+ */
 final class MutantParser {
   private static final String RULE = "rule ";
   private static final String SCENARIO = "caught by scenario ";

@@ -1,7 +1,6 @@
 /**
- * Deliberate bugs, which the checkers must catch. Each is a text file, {@code
- * mutants/NAME.mutant}, and {@code mutants/index} lists its name (see {@link
- * grapevine.simulator.mutant.MutantIndex}):
+ * Deliberate bugs, which the checkers must catch. Each is a text file, {@code mutants/NAME.mutant},
+ * and {@code mutants/index} lists its name (see {@link grapevine.simulator.mutant.MutantIndex}):
  *
  * <pre>
  * # What is broken, and what goes wrong because of it.

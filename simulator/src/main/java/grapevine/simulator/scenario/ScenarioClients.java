@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tracks the customers of a scenario: which session made which call, and the token of each session. A direct call to a replica manager changes the token like a call through a front end with fan-out 1. If a session has several concurrent calls through front ends, the last call to finish sets its token. */
+/**
+ * Tracks the customers of a scenario: which session made which call, and the token of each session.
+ * A direct call to a replica manager changes the token like a call through a front end with fan-out
+ * 1. If a session has several concurrent calls through front ends, the last call to finish sets its
+ * token.
+ */
 final class ScenarioClients {
   private final TreeMap<String, Token> tokens = new TreeMap<>();
   private final TreeMap<Long, Made> calls = new TreeMap<>();

@@ -2,11 +2,11 @@ package grapevine.simulator.scenario;
 
 import grapevine.common.Json;
 import grapevine.ordering.Operation;
+import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.erasure.AdvanceErasure;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
-import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaCall;
@@ -19,7 +19,10 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Runs the erasures of a scenario. The real {@link Eraser} of a replica manager runs only when a scenario command says so, and acts as if its member were ranked first. */
+/**
+ * Runs the erasures of a scenario. The real {@link Eraser} of a replica manager runs only when a
+ * scenario command says so, and acts as if its member were ranked first.
+ */
 final class ScenarioErasures {
   private static final int DEADLINE_TICKS = 50;
   private static final int ROUNDS = 12;
@@ -31,7 +34,11 @@ final class ScenarioErasures {
   // Only accessed by key. A new process has a new eraser.
   private final Map<ReplicaProcess, Eraser> erasers = new LinkedHashMap<>();
 
-  ScenarioErasures(ScenarioCluster cluster, ScenarioOrders orders, ScenarioClients clients, Consumer<String> output) {
+  ScenarioErasures(
+      ScenarioCluster cluster,
+      ScenarioOrders orders,
+      ScenarioClients clients,
+      Consumer<String> output) {
     this.cluster = cluster;
     this.orders = orders;
     this.clients = clients;

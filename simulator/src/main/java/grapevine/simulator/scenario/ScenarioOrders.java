@@ -5,14 +5,14 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
-import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -102,7 +102,8 @@ final class ScenarioOrders {
 
   /** Creates the forced update that begins to erase the customer. */
   Payload erase() {
-    return Payload.of(Json.bytes(new RequestErasure(ERASURE, ErasureScope.ofGuest(CUSTOMER), NOON_MILLIS)));
+    return Payload.of(
+        Json.bytes(new RequestErasure(ERASURE, ErasureScope.ofGuest(CUSTOMER), NOON_MILLIS)));
   }
 
   String decided(Payload payload) {

@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns the commands and the output of a scenario into the steps of a diagram. The cluster records the messages between processes separately, because their arrivals are not in the output.
+ * Turns the commands and the output of a scenario into the steps of a diagram. The cluster records
+ * the messages between processes separately, because their arrivals are not in the output.
  *
  * @param missingAt returns what the calls held by a replica manager wait for
  */
@@ -46,7 +47,8 @@ record ScenarioRecorder(DiagramRecorder recorder, Function<String, String> missi
       recorder.told(who, parts.group(2), text);
     } else if (text.startsWith("waiting: ")) {
       String missing = missingAt.apply(who);
-      recorder.happened(missing.isEmpty() ? DiagramStep.Kind.GO : DiagramStep.Kind.WAIT, who, missing);
+      recorder.happened(
+          missing.isEmpty() ? DiagramStep.Kind.GO : DiagramStep.Kind.WAIT, who, missing);
     } else {
       boolean isEnd = END.matcher(text).matches();
       recorder.happened(isEnd ? DiagramStep.Kind.DIE : DiagramStep.Kind.EVENT, who, text);

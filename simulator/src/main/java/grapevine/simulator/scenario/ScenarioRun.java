@@ -96,7 +96,8 @@ final class ScenarioRun implements AutoCloseable {
       case "forced" -> forced(command);
       case "raise" -> raise(command);
       case "reserve" -> reserve(command);
-      case "erase" -> force(command, "operator", orders.callId(ScenarioOrders.ERASURE), orders.erase());
+      case "erase" ->
+          force(command, "operator", orders.callId(ScenarioOrders.ERASURE), orders.erase());
       case "look" -> erasures.look(command.word(0), command.number("minute", 0));
       case "erasers" ->
           erasures.work(Erasure.Stage.valueOf(command.option("until", "COMPLETE")), this::gossip);

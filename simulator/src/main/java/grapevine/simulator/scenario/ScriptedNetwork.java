@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The messages in flight in a scenario, in the order in which they were sent. A message arrives only when the scenario delivers it; the scenario can also drop or duplicate it. A network cut drops the messages sent after it, but messages already in flight can still be delivered. */
+/**
+ * The messages in flight in a scenario, in the order in which they were sent. A message arrives
+ * only when the scenario delivers it; the scenario can also drop or duplicate it. A network cut
+ * drops the messages sent after it, but messages already in flight can still be delivered.
+ */
 final class ScriptedNetwork {
   private final List<Message> onTheWay = new ArrayList<>();
   private final TreeSet<String> cuts = new TreeSet<>();

@@ -2,8 +2,8 @@
  * Scenarios: text files with commands and the output that they must give.
  *
  * <p>A file is a sequence of blocks. Each block has comments after {@code #}, commands, {@code
- * ----}, the output of the commands, and an empty line. Nothing happens automatically: messages wait
- * until a command delivers them, and time passes only with {@code tick}.
+ * ----}, the output of the commands, and an empty line. Nothing happens automatically: messages
+ * wait until a command delivers them, and time passes only with {@code tick}.
  *
  * <pre>
  * cluster rms=3 fes=2 fanout=2      the first command; also timeout, degraded, starting (ticks),

@@ -2,7 +2,10 @@ package grapevine.simulator.world;
 
 import java.util.Locale;
 
-/** Decides when the next simulated crash happens, which may be between any two effects. The machine reports every effect here before performing it. */
+/**
+ * Decides when the next simulated crash happens, which may be between any two effects. The machine
+ * reports every effect here before performing it.
+ */
 final class CrashPoint {
   /** Thrown to end the process at any point. */
   static final class Struck extends RuntimeException {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Injects faults into the simulated cluster, each kind with its own random generator, and ends them all before the final checks. Killed processes are restarted after a while. */
+/**
+ * Injects faults into the simulated cluster, each kind with its own random generator, and ends them
+ * all before the final checks. Killed processes are restarted after a while.
+ */
 public final class FaultInjector {
   private static final long GAP_MICROS = 4 * VirtualTimeScheduler.SECOND;
   private static final long EPISODE_MICROS = 900 * VirtualTimeScheduler.MILLI;
@@ -28,7 +31,11 @@ public final class FaultInjector {
     this(world, kinds, new SimulatedRollingUpgrade(new Probe() {}, random, false), random);
   }
 
-  public FaultInjector(World world, EnumSet<FaultKind> kinds, SimulatedRollingUpgrade releases, SeededRandom random) {
+  public FaultInjector(
+      World world,
+      EnumSet<FaultKind> kinds,
+      SimulatedRollingUpgrade releases,
+      SeededRandom random) {
     this.world = world;
     this.kinds = EnumSet.copyOf(kinds);
     this.releases = releases;

@@ -10,7 +10,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A model of the forced log, which a Raft library provides in a real cluster. A leader must reach more than half of the voters. Commands proposed to the leader may be lost or committed twice. Each voter receives the committed commands in sequence after a delay, and again after a restart. Committed commands are never lost, because a majority has them on disk. */
+/**
+ * A model of the forced log, which a Raft library provides in a real cluster. A leader must reach
+ * more than half of the voters. Commands proposed to the leader may be lost or committed twice.
+ * Each voter receives the committed commands in sequence after a delay, and again after a restart.
+ * Committed commands are never lost, because a majority has them on disk.
+ */
 final class ForcedLogModel {
   private static final long LOOK_MICROS = 20 * VirtualTimeScheduler.MILLI;
   private static final long ELECTION_MICROS = 600 * VirtualTimeScheduler.MILLI;

@@ -13,7 +13,10 @@ import grapevine.simulator.check.Probe;
 import grapevine.simulator.disk.OpenDisk;
 import java.util.List;
 
-/** A simulated disk that reports every write to the probes, and can crash its process before any write. */
+/**
+ * A simulated disk that reports every write to the probes, and can crash its process before any
+ * write.
+ */
 record InstrumentedDisk(MemberId me, OpenDisk disk, Probe probe, CrashPoint crashPoint) {
   Journal journal() {
     return new WatchedJournal(disk.journal());

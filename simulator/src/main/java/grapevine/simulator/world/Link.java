@@ -1,6 +1,10 @@
 package grapevine.simulator.world;
 
-/** A simulated connection that one machine opens to a different machine, and reopens whenever it is lost (rule R19). Its state is the opening side's view. That view may be out of date, because a network cut drops messages without closing the connection. */
+/**
+ * A simulated connection that one machine opens to a different machine, and reopens whenever it is
+ * lost (rule R19). Its state is the opening side's view. That view may be out of date, because a
+ * network cut drops messages without closing the connection.
+ */
 final class Link {
   private static final long REFUSED_MICROS_MAX = 3 * VirtualTimeScheduler.MILLI;
   private static final long SILENCE_MICROS_MIN = VirtualTimeScheduler.SECOND;

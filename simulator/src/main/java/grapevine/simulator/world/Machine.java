@@ -2,7 +2,11 @@ package grapevine.simulator.world;
 
 import java.util.ArrayDeque;
 
-/** A simulated machine with one process, which handles its inputs in batches like the real event loops. The process may be slow, paused (its inputs then wait), killed and restarted. Every start begins a new epoch, and drops all events that were scheduled in the old epoch. */
+/**
+ * A simulated machine with one process, which handles its inputs in batches like the real event
+ * loops. The process may be slow, paused (its inputs then wait), killed and restarted. Every start
+ * begins a new epoch, and drops all events that were scheduled in the old epoch.
+ */
 public abstract class Machine<I> {
   static final long TICK_MICROS = 10 * VirtualTimeScheduler.MILLI;
 

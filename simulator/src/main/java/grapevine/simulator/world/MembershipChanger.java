@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes the membership of the simulated cluster, as a human operator and the processes do in a real one: one change at a time, retried until it succeeds. A member that lost its disk rejoins with an empty disk, as a new incarnation. */
+/**
+ * Changes the membership of the simulated cluster, as a human operator and the processes do in a
+ * real one: one change at a time, retried until it succeeds. A member that lost its disk rejoins
+ * with an empty disk, as a new incarnation.
+ */
 public final class MembershipChanger {
   private static final long PAUSE_MICROS = 150 * VirtualTimeScheduler.MILLI;
   private static final int MEMBERS_MAX = 5;

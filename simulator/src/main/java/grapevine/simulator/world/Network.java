@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** Carries messages between simulated machines. It can drop, duplicate, delay and reorder messages, and cut a connection in either direction. A cut also drops the messages that are already in flight. */
+/**
+ * Carries messages between simulated machines. It can drop, duplicate, delay and reorder messages,
+ * and cut a connection in either direction. A cut also drops the messages that are already in
+ * flight.
+ */
 public final class Network {
   /** The longest time after which an old message may be repeated. */
   public static final long REPLAYED_MICROS_MAX = 5 * VirtualTimeScheduler.SECOND;
@@ -114,7 +118,8 @@ public final class Network {
 
   private void remember(long number, Message message) {
     if (repeats.chance(quality.replayed)) {
-      deliverAfter(repeats.between(VirtualTimeScheduler.SECOND / 2, REPLAYED_MICROS_MAX), number, message);
+      deliverAfter(
+          repeats.between(VirtualTimeScheduler.SECOND / 2, REPLAYED_MICROS_MAX), number, message);
     }
     if (remembered.size() < REMEMBERED_MAX) {
       remembered.add(new Sent(number, message));

@@ -5,7 +5,10 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.TreeMap;
 
-/** The calls that a simulated replica manager has not answered yet. The replica manager numbers the calls itself, and answers each exactly once. */
+/**
+ * The calls that a simulated replica manager has not answered yet. The replica manager numbers the
+ * calls itself, and answers each exactly once.
+ */
 final class PendingCalls {
   /** The front end and connection that a call came from. After a restart the epoch differs. */
   record Origin(FrontEndMachine frontEnd, int epoch, int connection, long call) {

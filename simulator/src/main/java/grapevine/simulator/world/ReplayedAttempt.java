@@ -1,19 +1,24 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.payments.Checkout;
-import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.ProviderListPage;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.simulator.check.ProviderCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Runs one attempt at an outbox action with the production code, but without a thread. That code blocks on the payment provider, and the simulator cannot block. So the attempt is interrupted at each new call, and is replayed from the start when the response arrives. The replay gets the same values and responses as before. */
+/**
+ * Runs one attempt at an outbox action with the production code, but without a thread. That code
+ * blocks on the payment provider, and the simulator cannot block. So the attempt is interrupted at
+ * each new call, and is replayed from the start when the response arrives. The replay gets the same
+ * values and responses as before.
+ */
 final class ReplayedAttempt implements PaymentProvider, CommittedStateSource {
   private final Function<ReplayedAttempt, Attempt> performer;
   private final CommittedStateSource states;
@@ -68,7 +73,8 @@ final class ReplayedAttempt implements PaymentProvider, CommittedStateSource {
 
   @Override
   public ProviderStatus open(Checkout checkout, String key) throws Failure {
-    return (ProviderStatus) call(ProviderCall.Kind.OPEN, checkout, null, to -> to.open(checkout, key));
+    return (ProviderStatus)
+        call(ProviderCall.Kind.OPEN, checkout, null, to -> to.open(checkout, key));
   }
 
   @Override
@@ -78,7 +84,8 @@ final class ReplayedAttempt implements PaymentProvider, CommittedStateSource {
   }
 
   @Override
-  public ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key) throws Failure {
+  public ProviderStatus release(Checkout checkout, ProviderStatus openOrHeld, String key)
+      throws Failure {
     ProviderCall.Kind kind =
         openOrHeld.stage() == ProviderStatus.Stage.OPEN
             ? ProviderCall.Kind.CLOSE
@@ -87,7 +94,8 @@ final class ReplayedAttempt implements PaymentProvider, CommittedStateSource {
   }
 
   @Override
-  public ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key) throws Failure {
+  public ProviderStatus take(Checkout checkout, ProviderStatus held, long pence, String key)
+      throws Failure {
     return (ProviderStatus)
         call(ProviderCall.Kind.TAKE, checkout, null, to -> to.take(checkout, held, pence, key));
   }
@@ -104,8 +112,8 @@ final class ReplayedAttempt implements PaymentProvider, CommittedStateSource {
   }
 
   @Override
-  public ProviderListPage list(String account, ProviderListPage.Kind what, long sinceMillis, String after)
-      throws Failure {
+  public ProviderListPage list(
+      String account, ProviderListPage.Kind what, long sinceMillis, String after) throws Failure {
     return (ProviderListPage)
         call(ProviderCall.Kind.READ, null, null, to -> to.list(account, what, sinceMillis, after));
   }

@@ -1,8 +1,8 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.Effect;
@@ -20,9 +20,9 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaSettings;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Update;
+import grapevine.simulator.check.IdleTicksChecker;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Probe;
-import grapevine.simulator.check.IdleTicksChecker;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.OpenDisk;
 import java.util.List;

@@ -13,7 +13,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The updates of a member's earlier incarnation that may be on no other disk (rule R17). Before it answers any calls, the new incarnation resubmits them in their original order, and retries each until it is acknowledged. Data that has been erased in the meantime is left out (rule R30). */
+/**
+ * The updates of a member's earlier incarnation that may be on no other disk (rule R17). Before it
+ * answers any calls, the new incarnation resubmits them in their original order, and retries each
+ * until it is acknowledged. Data that has been erased in the meantime is left out (rule R30).
+ */
 final class ResubmittedUpdates {
   private static final int DEADLINE_TICKS = 100;
 

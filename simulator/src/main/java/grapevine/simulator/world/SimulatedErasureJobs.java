@@ -2,8 +2,8 @@ package grapevine.simulator.world;
 
 import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.erasure.Eraser;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
@@ -14,7 +14,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Runs the real {@link Eraser} at each simulated replica manager, as a background job does in the real process. A simulated purge only takes time. It waits until the log has discarded every record that was executed when the purge became due. */
+/**
+ * Runs the real {@link Eraser} at each simulated replica manager, as a background job does in the
+ * real process. A simulated purge only takes time. It waits until the log has discarded every
+ * record that was executed when the purge became due.
+ */
 public final class SimulatedErasureJobs {
   private static final long LOOK_MICROS = 100 * VirtualTimeScheduler.MILLI;
   private static final long PURGE_MICROS = 30 * VirtualTimeScheduler.MILLI;
@@ -28,7 +32,8 @@ public final class SimulatedErasureJobs {
   /**
    * @param purged gets each member that has cleared its files
    */
-  public SimulatedErasureJobs(World world, WallClock clock, Consumer<MemberId> purged, Consumer<CoverageMark> reached) {
+  public SimulatedErasureJobs(
+      World world, WallClock clock, Consumer<MemberId> purged, Consumer<CoverageMark> reached) {
     this.world = world;
     this.clock = clock;
     this.purged = purged;

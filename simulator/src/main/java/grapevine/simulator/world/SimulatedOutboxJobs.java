@@ -1,24 +1,24 @@
 package grapevine.simulator.world;
 
 import grapevine.common.Json;
-import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Outbox;
 import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.outbox.OutboxInput;
 import grapevine.ordering.outbox.OutboxReader;
 import grapevine.ordering.outbox.OutboxSettings;
-import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.registry.OutboxTriggers;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.Update;
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.CoverageMark;
+import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.ProviderCall;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -31,7 +31,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Runs the real {@link Outbox} and the code that performs its actions at each simulated replica manager, as {@code OutboxJob} does in a real process. The jobs stop while the process is paused, and end when it dies. */
+/**
+ * Runs the real {@link Outbox} and the code that performs its actions at each simulated replica
+ * manager, as {@code OutboxJob} does in a real process. The jobs stop while the process is paused,
+ * and end when it dies.
+ */
 public final class SimulatedOutboxJobs {
   private static final long LOOK_MICROS = 50 * VirtualTimeScheduler.MILLI;
 
@@ -186,7 +190,9 @@ public final class SimulatedOutboxJobs {
       earlier.forEach(
           job ->
               reached.accept(
-                  job.isAlive() ? CoverageMark.TAKEN_FROM_THE_LIVING : CoverageMark.TAKEN_FROM_THE_DEAD));
+                  job.isAlive()
+                      ? CoverageMark.TAKEN_FROM_THE_LIVING
+                      : CoverageMark.TAKEN_FROM_THE_DEAD));
       earlier.removeIf(job -> !job.isAlive());
       earlier.add(this);
       long beganAtMillis = nowMillis();

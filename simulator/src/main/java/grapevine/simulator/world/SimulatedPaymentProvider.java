@@ -1,17 +1,21 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.InMemoryPaymentProvider.Fault;
-import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.ProviderCall;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A simulated payment provider: {@link InMemoryPaymentProvider} behind an unreliable network. It drops requests and responses, stores errors, hangs, and executes requests long after their callers have timed out. Authorizations expire, refunds fail, and idempotency keys are forgotten. */
+/**
+ * A simulated payment provider: {@link InMemoryPaymentProvider} behind an unreliable network. It
+ * drops requests and responses, stores errors, hangs, and executes requests long after their
+ * callers have timed out. Authorizations expire, refunds fail, and idempotency keys are forgotten.
+ */
 public final class SimulatedPaymentProvider {
   private static final long DELAY_MICROS = 3 * VirtualTimeScheduler.MILLI;
   private static final long LATE_MICROS = 700 * VirtualTimeScheduler.MILLI;
@@ -112,11 +116,14 @@ public final class SimulatedPaymentProvider {
             Object answer = day == days ? carryOut(call) : silence();
             if (isAnswered) {
               // Some answers trickle in for longer than a lease lasts.
-              long back = random.around(random.chance(faultProbability / 2) ? LATE_MICROS : DELAY_MICROS);
+              long back =
+                  random.around(random.chance(faultProbability / 2) ? LATE_MICROS : DELAY_MICROS);
               after(back, () -> whenDone.accept(answer));
             } else if (call.kind() != ProviderCall.Kind.READ && answer instanceof ProviderStatus) {
               reached.accept(
-                  delay < timeoutMicros ? CoverageMark.PROVIDER_ANSWER_LOST : CoverageMark.DONE_AFTER_TIMEOUT);
+                  delay < timeoutMicros
+                      ? CoverageMark.PROVIDER_ANSWER_LOST
+                      : CoverageMark.DONE_AFTER_TIMEOUT);
             }
           });
     }

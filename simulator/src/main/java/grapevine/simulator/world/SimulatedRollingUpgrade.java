@@ -19,7 +19,12 @@ import grapevine.simulator.check.Probe;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Simulates a rolling upgrade: which release each machine runs, and how the cluster raises its feature level (rule R26). It applies the rule of {@code ReleaseMonitor} to all simulated processes. Operators replace one process at a time. They sometimes roll a process back, as long as a different process still runs the old release. */
+/**
+ * Simulates a rolling upgrade: which release each machine runs, and how the cluster raises its
+ * feature level (rule R26). It applies the rule of {@code ReleaseMonitor} to all simulated
+ * processes. Operators replace one process at a time. They sometimes roll a process back, as long
+ * as a different process still runs the old release.
+ */
 public final class SimulatedRollingUpgrade implements Probe {
   private static final long LOOK_MICROS = VirtualTimeScheduler.SECOND;
   private static final int DEADLINE_TICKS = 100;

@@ -1,6 +1,9 @@
 package grapevine.simulator.world;
 
-/** Receives every step of a simulation run. The objects passed to it must not be modified afterwards. */
+/**
+ * Receives every step of a simulation run. The objects passed to it must not be modified
+ * afterwards.
+ */
 public interface Trace {
   /** Ignores all steps, without turning them into text. */
   Trace OFF = (micros, who, verb, what) -> {};

@@ -2,7 +2,10 @@ package grapevine.simulator.world;
 
 import java.util.PriorityQueue;
 
-/** The simulator's virtual clock, in microseconds, and its queue of scheduled events. Events with the same time run in the order in which they were scheduled. */
+/**
+ * The simulator's virtual clock, in microseconds, and its queue of scheduled events. Events with
+ * the same time run in the order in which they were scheduled.
+ */
 public final class VirtualTimeScheduler {
   public static final long MILLI = 1_000;
   public static final long SECOND = 1_000_000;

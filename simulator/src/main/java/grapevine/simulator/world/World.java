@@ -1,7 +1,7 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.CommittedStateSource;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A whole cluster in virtual time: replica managers, front ends, their links, and the network between them. Not thread-safe. The same settings, disks and seed always produce the same run. */
+/**
+ * A whole cluster in virtual time: replica managers, front ends, their links, and the network
+ * between them. Not thread-safe. The same settings, disks and seed always produce the same run.
+ */
 public final class World implements AutoCloseable {
   private final VirtualTimeScheduler timeline = new VirtualTimeScheduler();
   private final Trace trace;

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Invariant 18. */
 class CausalOrderCheckerTest {
-  private final ReplicaScript rm1 = new ReplicaScript(withFounders(3, CausalOrderChecker::new), "rm1");
+  private final ReplicaScript rm1 =
+      new ReplicaScript(withFounders(3, CausalOrderChecker::new), "rm1");
   private final LogRecord cause = record("rm2", 1, 1);
   private final LogRecord reader = record("rm3", 1, 2, after(timestamp("rm2", 1)));
   private final LogRecord writer = record("rm3", 1, 3, pending(cause));

@@ -47,7 +47,13 @@ class CompositeProbeTest {
             () -> {
               rm1.append(placed, moved).commit().acknowledge(moved.dot());
               rm1.send(rm1.gossip(placed, moved));
-              rm2.append(twin).step().crash().open().ticks(StartUpChecker.TICKS).append(twin).commit();
+              rm2.append(twin)
+                  .step()
+                  .crash()
+                  .open()
+                  .ticks(StartUpChecker.TICKS)
+                  .append(twin)
+                  .commit();
               rm2.receive(rm1.gossip(placed, moved)).append(placed, moved);
               rm2.apply(placed, moved).commit().answer(rm2.executed, 2).send(rm2.gossip(twin));
               rm1.receive(rm2.gossip(twin)).append(twin).apply(placed, moved).skip(twin).commit();

@@ -17,7 +17,8 @@ class DegradedModeCheckerTest {
   private static final int AFTER_TICKS = 50;
 
   private final ReplicaScript rm1 =
-      new ReplicaScript(withFounders(3, members -> new DegradedModeChecker(members, 1)), "rm1").open();
+      new ReplicaScript(withFounders(3, members -> new DegradedModeChecker(members, 1)), "rm1")
+          .open();
 
   /** Another member reports that its disk has this many of rm1's records. */
   private ReplicaScript confirm(int n) {

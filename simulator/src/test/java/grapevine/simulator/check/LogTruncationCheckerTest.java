@@ -55,7 +55,8 @@ class LogTruncationCheckerTest {
 
   @Test
   void nothing_is_discarded_before_every_member_was_met() {
-    ReplicaScript alone = new ReplicaScript(withFounders(2, LogTruncationChecker::new), "rm1").open();
+    ReplicaScript alone =
+        new ReplicaScript(withFounders(2, LogTruncationChecker::new), "rm1").open();
     assertViolates("truncation", () -> alone.append(first).apply(first).discard(FLOOR).step());
   }
 

@@ -7,15 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Position;
 import grapevine.ordering.answer.RowsInMemory;
 import grapevine.ordering.orders.OrderCommand;
-import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;
@@ -38,7 +38,8 @@ class OrderIndexCheckerTest {
   private static final LogRecord COOKING = moved(4, 4, OrderTransition.KITCHEN_STARTS, 4000);
 
   private final List<OrderStatus> changes = new ArrayList<>();
-  private final OrderIndexChecker checker = new OrderIndexChecker((before, after) -> changes.add(after.status()));
+  private final OrderIndexChecker checker =
+      new OrderIndexChecker((before, after) -> changes.add(after.status()));
   private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1");
   private final RowsInMemory disk = new RowsInMemory();
 
@@ -79,7 +80,8 @@ class OrderIndexCheckerTest {
     execute(PLACED, ACCEPTED, CANCELLED);
     rm1.reconcile(moved(3, 9, OrderTransition.KITCHEN_STARTS, 3000)).commit();
     assertViolates(
-        "same-as-scan", () -> rm1.reconcile(moved(3, 1, OrderTransition.KITCHEN_STARTS, 3000)).commit());
+        "same-as-scan",
+        () -> rm1.reconcile(moved(3, 1, OrderTransition.KITCHEN_STARTS, 3000)).commit());
   }
 
   @Test
@@ -121,7 +123,8 @@ class OrderIndexCheckerTest {
 
   private ReplicaScript start(ReplicaScript replica, RowsInMemory rows) {
     checker.shows(
-        replica.open().me, OpenOrderListReader.inMemory(() -> rows.stateAt(DurableState.Timestamps.ZERO)));
+        replica.open().me,
+        OpenOrderListReader.inMemory(() -> rows.stateAt(DurableState.Timestamps.ZERO)));
     return replica;
   }
 

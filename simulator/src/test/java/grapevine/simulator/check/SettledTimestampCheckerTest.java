@@ -81,7 +81,8 @@ class SettledTimestampCheckerTest {
 
   @Test
   void nothing_is_settled_before_every_member_was_met() {
-    ReplicaScript alone = new ReplicaScript(withFounders(2, SettledTimestampChecker::new), "rm1").open();
+    ReplicaScript alone =
+        new ReplicaScript(withFounders(2, SettledTimestampChecker::new), "rm1").open();
     assertViolates("settled", () -> alone.append(placed).apply(placed).settle(SETTLED).commit());
   }
 

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** R16: what a starting replica manager has to wait for. */
 class StartUpCheckerTest {
-  private final ReplicaScript rm1 = new ReplicaScript(withFounders(3, StartUpChecker::new), "rm1").open();
+  private final ReplicaScript rm1 =
+      new ReplicaScript(withFounders(3, StartUpChecker::new), "rm1").open();
 
   private void hear(Gossip.Kind kind, String sender) {
     VectorTimestamp nothing = VectorTimestamp.ZERO;

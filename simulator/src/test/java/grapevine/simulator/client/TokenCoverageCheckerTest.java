@@ -38,7 +38,8 @@ class TokenCoverageCheckerTest {
     PendingWrite joined = write(1, new Dot(RM2, 1), new Dot(RM1, 9));
     assertThatCode(
             () -> {
-              TokenCoverageChecker.requireKept(before, token(2, 3, joined, write(2, new Dot(RM2, 2))));
+              TokenCoverageChecker.requireKept(
+                  before, token(2, 3, joined, write(2, new Dot(RM2, 2))));
               TokenCoverageChecker.requireKept(token(5, 1, write(3, new Dot(RM1, 5))), token(5, 1));
             })
         .doesNotThrowAnyException();

@@ -52,6 +52,7 @@ class GalleryTest {
 
   @Test
   void no_page_is_larger_than_300_kilobytes() {
-    assertThat(folder.toFile().listFiles()).allMatch(page -> page.length() <= DiagramPage.BYTES_MAX);
+    assertThat(folder.toFile().listFiles())
+        .allMatch(page -> page.length() <= DiagramPage.BYTES_MAX);
   }
 }

@@ -3,10 +3,10 @@ package grapevine.simulator.history;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
+import grapevine.ordering.payments.Refund;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -105,7 +105,8 @@ class WorldTest {
 
   @Test
   void after_the_faults_everything_runs_and_nothing_is_cut() {
-    FaultInjector faults = new FaultInjector(world, EnumSet.allOf(FaultKind.class), new SeededRandom(9));
+    FaultInjector faults =
+        new FaultInjector(world, EnumSet.allOf(FaultKind.class), new SeededRandom(9));
     startWithAClient();
     faults.begin();
     runFor(20);

@@ -20,15 +20,15 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.CourierApproval;
+import grapevine.ordering.accounts.AccountStatus;
 import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.AccountStatus;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.UniqueName;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/accounts}: signing up, and listing, approving and deleting accounts. */
-public record AccountApi(CallHandler calls, OperatorPermissions operators, PasswordHasher passwords) {
+public record AccountApi(
+    CallHandler calls, OperatorPermissions operators, PasswordHasher passwords) {
   void addTo(Router router) {
     router
         .post("/v1/accounts", calls.firstWrite(this::create))
@@ -112,7 +113,9 @@ public record AccountApi(CallHandler calls, OperatorPermissions operators, Passw
                     guestOf(call),
                     call.nowMillis(),
                     isApproved ? true : null))
-        .thenCompose(operation -> ForcedCall.decide(call, new RetryFingerprint(name.shown(), role), operation))
+        .thenCompose(
+            operation ->
+                ForcedCall.decide(call, new RetryFingerprint(name.shown(), role), operation))
         .thenCompose(done -> call.readBack(new AccountQuery.FindAccount(name.shown())))
         .thenApply(seen -> Reply.json(201, shown(seen.answer().account())));
   }

@@ -11,7 +11,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Limits failed logins per account name and per IP address, to prevent password guessing. Each front end counts separately. A login counts as failed until its result is known, so parallel attempts cannot exceed the limit. Thread-safe. */
+/**
+ * Limits failed logins per account name and per IP address, to prevent password guessing. Each
+ * front end counts separately. A login counts as failed until its result is known, so parallel
+ * attempts cannot exceed the limit. Thread-safe.
+ */
 final class FailedLoginLimits {
   static final long WINDOW_MILLIS = TimeUnit.MINUTES.toMillis(15);
   static final int NAME_MAX = 10;

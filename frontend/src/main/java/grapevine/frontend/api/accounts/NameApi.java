@@ -11,7 +11,10 @@ import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.UniqueName;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/names}: registers a unique name. The first caller to request a name keeps it permanently. */
+/**
+ * {@code POST /v1/names}: registers a unique name. The first caller to request a name keeps it
+ * permanently.
+ */
 record NameApi(CallHandler calls) {
   void addTo(Router router) {
     router.post("/v1/names", calls.firstWrite(this::register));

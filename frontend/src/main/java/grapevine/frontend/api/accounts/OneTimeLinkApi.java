@@ -13,15 +13,19 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.IssueLink;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/links}: creates a one-time link to set up a cluster, invite a person or reset a password. The link's secret is in the URL fragment (after the #), which browsers never send to a server. */
+/**
+ * {@code POST /v1/links}: creates a one-time link to set up a cluster, invite a person or reset a
+ * password. The link's secret is in the URL fragment (after the #), which browsers never send to a
+ * server.
+ */
 record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionSigner signer) {
   private static final Duration INVITATION_LIFE = Duration.ofDays(7);
   private static final Duration RESET_LIFE = Duration.ofDays(1);
@@ -33,13 +37,19 @@ record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionS
   /**
    * @param account the name of the account whose password is reset
    */
-  record LinkRequest(OneTimeLink.Purpose purpose, String restaurantId, StaffRole job, String account) {
+  record LinkRequest(
+      OneTimeLink.Purpose purpose, String restaurantId, StaffRole job, String account) {
     LinkRequest {
       Bounds.present("purpose", purpose);
       boolean isStaff = purpose == OneTimeLink.Purpose.STAFF;
-      require("restaurantId", restaurantId, isStaff, isStaff || purpose == OneTimeLink.Purpose.OWNER);
+      require(
+          "restaurantId", restaurantId, isStaff, isStaff || purpose == OneTimeLink.Purpose.OWNER);
       require("job", job, isStaff, isStaff);
-      require("account", account, purpose == OneTimeLink.Purpose.RESET, purpose == OneTimeLink.Purpose.RESET);
+      require(
+          "account",
+          account,
+          purpose == OneTimeLink.Purpose.RESET,
+          purpose == OneTimeLink.Purpose.RESET);
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.optional("account", account, Bounds.NAME_CHARS);
     }
@@ -101,7 +111,8 @@ record OneTimeLinkApi(CallHandler calls, OperatorPermissions operators, SessionS
     if (body.purpose() != OneTimeLink.Purpose.RESET) {
       long expiry = call.nowMillis() + INVITATION_LIFE.toMillis();
       return CompletableFuture.completedFuture(
-          new OneTimeLink(body.purpose(), body.restaurantId(), body.job(), null, null, issuer, expiry));
+          new OneTimeLink(
+              body.purpose(), body.restaurantId(), body.job(), null, null, issuer, expiry));
     }
     long expiry = call.nowMillis() + RESET_LIFE.toMillis();
     return AccountApi.living(call, body.account())

@@ -12,13 +12,15 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code PUT /v1/restaurants/{id}/owner}: an operator makes an account the owner of a restaurant. */
+/**
+ * {@code PUT /v1/restaurants/{id}/owner}: an operator makes an account the owner of a restaurant.
+ */
 record OwnerApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router.put("/v1/restaurants/{id}/owner", calls.firstRepeatableWrite(this::give));
@@ -70,7 +72,8 @@ record OwnerApi(CallHandler calls, OperatorPermissions operators) {
         .thenApply(
             done ->
                 Reply.json(
-                    200, new OwnerResponse(restaurantId, account.map(AccountApi::shown).orElse(null))));
+                    200,
+                    new OwnerResponse(restaurantId, account.map(AccountApi::shown).orElse(null))));
   }
 
   private record OwnerResponse(String restaurantId, AccountApi.Shown owner) {}

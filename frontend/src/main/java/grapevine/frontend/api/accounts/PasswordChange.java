@@ -8,16 +8,17 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountStatus;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Session;
-import grapevine.ordering.accounts.AccountStatus;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code PUT /v1/password}: a user who knows the current password sets a new one. */
-record PasswordChange(SessionChecks sessions, PasswordHasher passwords, FailedLoginLimits attempts) {
+record PasswordChange(
+    SessionChecks sessions, PasswordHasher passwords, FailedLoginLimits attempts) {
   record Body(String oldPassword, String password) {
     Body {
       Bounds.required("oldPassword", oldPassword, Bounds.NOTE_CHARS);

@@ -6,7 +6,10 @@ import grapevine.ordering.accounts.Account;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Verifies an account's password on behalf of other endpoints. A wrong password counts as a failed login. */
+/**
+ * Verifies an account's password on behalf of other endpoints. A wrong password counts as a failed
+ * login.
+ */
 public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts) {
 
   /** Refuses the request at its field {@code password} unless this is the account's. */

@@ -18,7 +18,10 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Hashes passwords. Hashing is deliberately slow, so it runs on dedicated threads, whose number also bounds its memory use. Thread-safe. */
+/**
+ * Hashes passwords. Hashing is deliberately slow, so it runs on dedicated threads, whose number
+ * also bounds its memory use. Thread-safe.
+ */
 public final class PasswordHasher {
   static final int CHARS_MIN = 8;
   static final int CHARS_MAX = 200;

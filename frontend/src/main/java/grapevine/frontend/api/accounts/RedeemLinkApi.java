@@ -14,17 +14,21 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
-import grapevine.ordering.accounts.StaffRole;
-import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.NameKind;
-import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Shows what a one-time link (for setup, an invitation or a password reset) allows, and redeems the link. The link's secret is sent in the request body, so that it appears in no log. Redeeming a link does not log the user in: the client logs in afterwards with name and password. */
+/**
+ * Shows what a one-time link (for setup, an invitation or a password reset) allows, and redeems the
+ * link. The link's secret is sent in the request body, so that it appears in no log. Redeeming a
+ * link does not log the user in: the client logs in afterwards with name and password.
+ */
 record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLimits attempts) {
   void addTo(Router router) {
     router
@@ -43,7 +47,11 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
     }
   }
 
-  /** The body of a request that redeems a link. Creating an account needs a name and a password, and a password reset needs only the password. With neither, the link applies to the caller's account. */
+  /**
+   * The body of a request that redeems a link. Creating an account needs a name and a password, and
+   * a password reset needs only the password. With neither, the link applies to the caller's
+   * account.
+   */
   record RedeemRequest(String secret, String name, String password) {
     RedeemRequest {
       Bounds.required("secret", secret, Bounds.ID_CHARS);
@@ -59,7 +67,10 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
     }
   }
 
-  /** The parts of the request that a retry must repeat. The cluster stores a fast hash of them, so the password is left out. */
+  /**
+   * The parts of the request that a retry must repeat. The cluster stores a fast hash of them, so
+   * the password is left out.
+   */
   private record RetryFingerprint(String linkId, String name) {}
 
   /**
@@ -96,7 +107,9 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
                     .thenCompose(
                         operation ->
                             ForcedCall.decide(
-                                    call, call.salted(new RetryFingerprint(id, body.name())), operation)
+                                    call,
+                                    call.salted(new RetryFingerprint(id, body.name())),
+                                    operation)
                                 .thenRun(() -> forget(operation, found)))
                     .thenCompose(
                         done ->
@@ -107,7 +120,8 @@ record RedeemLinkApi(CallHandler calls, PasswordHasher passwords, FailedLoginLim
                                             ProblemCode.OUTCOME_UNKNOWN.refused()))));
   }
 
-  private CompletableFuture<RedeemLink> operation(ClusterCall call, String id, OneTimeLink link, RedeemRequest body) {
+  private CompletableFuture<RedeemLink> operation(
+      ClusterCall call, String id, OneTimeLink link, RedeemRequest body) {
     long now = call.nowMillis();
     if (body.password() == null) {
       String account = call.viewer().accountId();

@@ -17,10 +17,10 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.text.TextCleaner;
 import java.nio.charset.StandardCharsets;
@@ -47,14 +47,18 @@ record SessionApi(
                 new PasswordChange(calls.sessions(), passwords, attempts)::answer));
   }
 
-  /** The body of a login request. A password of the wrong length is accepted here, and then simply does not match. */
+  /**
+   * The body of a login request. A password of the wrong length is accepted here, and then simply
+   * does not match.
+   */
   record LoginRequest(String name, String password) {
     LoginRequest {
       boolean isThere = name != null && password != null;
       if (!isThere
           || TextCleaner.length(name) > Bounds.NAME_CHARS
           || password.length() > Bounds.NOTE_CHARS) {
-        throw new IllegalArgumentException("name and password are required, and must not be too long");
+        throw new IllegalArgumentException(
+            "name and password are required, and must not be too long");
       }
     }
 

@@ -13,15 +13,18 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Employee;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/restaurants/{id}/staff}: lists and changes a restaurant's staff. New staff join through an invitation link ({@link OneTimeLinkApi}). */
+/**
+ * {@code /v1/restaurants/{id}/staff}: lists and changes a restaurant's staff. New staff join
+ * through an invitation link ({@link OneTimeLinkApi}).
+ */
 record StaffApi(CallHandler calls) {
   private static final String STAFF = "/v1/restaurants/{id}/staff";
 
@@ -76,7 +79,8 @@ record StaffApi(CallHandler calls) {
   private static void requirePossible(Account account, String restaurantId, StaffRole job) {
     if (job == StaffRole.DRIVER && account.role() != Role.COURIER) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/job", "A driver needs a courier account. Send the person an invitation link for drivers.");
+          "/job",
+          "A driver needs a courier account. Send the person an invitation link for drivers.");
     }
     if (job != null
         && job != StaffRole.DRIVER

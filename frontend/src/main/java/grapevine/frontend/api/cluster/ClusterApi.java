@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** Reports the state of the cluster as this front end sees it, and whether this front end is ready to serve requests. Operators, scripts and load balancers use these endpoints. */
+/**
+ * Reports the state of the cluster as this front end sees it, and whether this front end is ready
+ * to serve requests. Operators, scripts and load balancers use these endpoints.
+ */
 record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
   private static final HexFormat HEX = HexFormat.of();
 
@@ -102,8 +105,10 @@ record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
         replica.name(),
         urlOfReplica.apply(replica.name()),
         ClusterView.statusOf(replica),
-        TimestampsByMemberName.of(report.map(ReplicaReport::valueTimestamp).orElse(VectorTimestamp.ZERO)),
-        TimestampsByMemberName.of(report.map(ReplicaReport::replicaTimestamp).orElse(VectorTimestamp.ZERO)),
+        TimestampsByMemberName.of(
+            report.map(ReplicaReport::valueTimestamp).orElse(VectorTimestamp.ZERO)),
+        TimestampsByMemberName.of(
+            report.map(ReplicaReport::replicaTimestamp).orElse(VectorTimestamp.ZERO)),
         report.map(ReplicaReport::logLength).orElse(null),
         report.map(ReplicaReport::heldUpdates).orElse(null),
         report.map(ReplicaReport::heldQueries).orElse(null),

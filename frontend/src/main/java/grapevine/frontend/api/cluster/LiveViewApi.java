@@ -20,7 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
-/** The endpoints of the live view, the page that shows the cluster in real time: the cluster's state at {@code /v1/cluster/events}, the content of the caller's causal token at {@code /v1/cluster/token}, and the replica managers that have an order at {@code /v1/cluster/orders/{id}}. They reveal nothing about what was ordered, so they are public. */
+/**
+ * The endpoints of the live view, the page that shows the cluster in real time: the cluster's state
+ * at {@code /v1/cluster/events}, the content of the caller's causal token at {@code
+ * /v1/cluster/token}, and the replica managers that have an order at {@code
+ * /v1/cluster/orders/{id}}. They reveal nothing about what was ordered, so they are public.
+ */
 final class LiveViewApi {
   private static final int FOLLOWED_MAX = 16;
 
@@ -49,7 +54,10 @@ final class LiveViewApi {
       String appliedAt) {}
 
   private record OrderProgress(
-      String orderId, String at, boolean knownEverywhere, List<ReplicaOrderState> replicaManagers) {}
+      String orderId,
+      String at,
+      boolean knownEverywhere,
+      List<ReplicaOrderState> replicaManagers) {}
 
   private record TokenDocument(Map<String, Long> timestamp, List<List<RecordEntry>> pending) {}
 

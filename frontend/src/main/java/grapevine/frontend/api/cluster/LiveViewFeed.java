@@ -27,7 +27,11 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Streams the state of the cluster to the browsers that show the live view: up to five frames a second while the state changes, otherwise one a second. A browser that is still receiving a frame skips the following ones. Thread-safe. */
+/**
+ * Streams the state of the cluster to the browsers that show the live view: up to five frames a
+ * second while the state changes, otherwise one a second. A browser that is still receiving a frame
+ * skips the following ones. Thread-safe.
+ */
 public final class LiveViewFeed implements AutoCloseable {
   static final int WATCHERS_MAX = 64;
   private static final Duration FRAME_PAUSE = Duration.ofMillis(200);

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code GET /metrics}: serves the front end's metrics. It requires a credential, because the port is public but sales figures are not. */
+/**
+ * {@code GET /metrics}: serves the front end's metrics. It requires a credential, because the port
+ * is public but sales figures are not.
+ */
 public record MetricsApi(FrontEndLoop loop, FrontEndMetrics metrics, ClusterKey key) {
 
   public void addTo(Router router) {

@@ -18,7 +18,11 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards an operator's command to one replica manager: a change of its status, or faults to inject if it was started with --chaos. In playground mode, anyone may inject faults. Each command is logged. */
+/**
+ * Forwards an operator's command to one replica manager: a change of its status, or faults to
+ * inject if it was started with --chaos. In playground mode, anyone may inject faults. Each command
+ * is logged.
+ */
 record ReplicaControlApi(CallHandler calls, OperatorPermissions operators, LiveViewFeed feed) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
   private static final int DELAY_MILLIS_MAX = 10_000;
@@ -41,7 +45,10 @@ record ReplicaControlApi(CallHandler calls, OperatorPermissions operators, LiveV
     }
   }
 
-  /** The faults to inject into a replica manager. Omitted faults are stopped, so an empty request stops all of them. */
+  /**
+   * The faults to inject into a replica manager. Omitted faults are stopped, so an empty request
+   * stops all of them.
+   */
   record ChaosRequest(
       Boolean killed, Boolean gossipPaused, List<String> cut, Map<String, Integer> delayMillis) {
     ChaosRequest {
@@ -54,7 +61,8 @@ record ReplicaControlApi(CallHandler calls, OperatorPermissions operators, LiveV
       }
       for (Integer millis : delayMillis.values()) {
         if (millis == null || millis < 1 || millis > DELAY_MILLIS_MAX) {
-          throw new IllegalArgumentException("a delay must be from 1 to " + DELAY_MILLIS_MAX + " ms");
+          throw new IllegalArgumentException(
+              "a delay must be from 1 to " + DELAY_MILLIS_MAX + " ms");
         }
       }
     }
@@ -117,7 +125,8 @@ record ReplicaControlApi(CallHandler calls, OperatorPermissions operators, LiveV
   private static ReplicaHttpClient.Answer failed(String name, Throwable failure) {
     if (ReplicaHttpClient.isUnreached(failure)) {
       throw ProblemCode.NO_REPLICA_AVAILABLE.refused(
-          name + " cannot be reached. Nothing was changed. Check the replica manager's log, and restart it.");
+          name
+              + " cannot be reached. Nothing was changed. Check the replica manager's log, and restart it.");
     }
     throw ProblemCode.OUTCOME_UNKNOWN.refused(
         name + " did not answer in time. Check GET /v1/cluster, and repeat if needed.");
@@ -131,6 +140,9 @@ record ReplicaControlApi(CallHandler calls, OperatorPermissions operators, LiveV
       throw ProblemCode.CHAOS_OFF.refused();
     }
     throw ProblemCode.NO_REPLICA_AVAILABLE.refused(
-        name + " refused (" + answer.status() + "). Nothing was changed. Check the replica manager's log.");
+        name
+            + " refused ("
+            + answer.status()
+            + "). Nothing was changed. Check the replica manager's log.");
   }
 }

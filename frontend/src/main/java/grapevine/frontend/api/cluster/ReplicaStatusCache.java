@@ -2,8 +2,8 @@ package grapevine.frontend.api.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.common.Json;
 import grapevine.common.InvalidJsonException;
+import grapevine.common.Json;
 import grapevine.frontend.cluster.ReplicaHttpClient;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
-/** Caches the latest status page of each replica manager for the live view, keeping only the public fields. At most one request to each replica manager is in flight. Thread-safe. */
+/**
+ * Caches the latest status page of each replica manager for the live view, keeping only the public
+ * fields. At most one request to each replica manager is in flight. Thread-safe.
+ */
 final class ReplicaStatusCache {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
   private static final List<String> SHOWN =

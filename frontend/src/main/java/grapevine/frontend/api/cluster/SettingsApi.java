@@ -17,7 +17,10 @@ import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.OriginParser;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/settings}: the business settings of the whole cluster. Anyone can read them; only operators can change them. */
+/**
+ * {@code /v1/settings}: the business settings of the whole cluster. Anyone can read them; only
+ * operators can change them.
+ */
 record SettingsApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router
@@ -101,7 +104,9 @@ record SettingsApi(CallHandler calls, OperatorPermissions operators) {
     if (months != null && (months < 0 || months > Settings.RETENTION_MONTHS_MAX)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/retentionMonths",
-          "Enter 1 to " + Settings.RETENTION_MONTHS_MAX + " months, or 0 to keep personal data until its erasure is requested.");
+          "Enter 1 to "
+              + Settings.RETENTION_MONTHS_MAX
+              + " months, or 0 to keep personal data until its erasure is requested.");
     }
     return months;
   }

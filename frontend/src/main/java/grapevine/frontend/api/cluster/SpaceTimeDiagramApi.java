@@ -14,7 +14,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** {@code /v1/cluster/steps}: returns the latest messages and log records of all replica managers, for the space-time diagram in the live view. An update is labelled with only part of its order id: enough for viewers to recognise their own orders, and useless for anything else. Thread-safe. */
+/**
+ * {@code /v1/cluster/steps}: returns the latest messages and log records of all replica managers,
+ * for the space-time diagram in the live view. An update is labelled with only part of its order
+ * id: enough for viewers to recognise their own orders, and useless for anything else. Thread-safe.
+ */
 final class SpaceTimeDiagramApi {
   private static final String PATH = "/internal/steps";
 
@@ -30,7 +34,10 @@ final class SpaceTimeDiagramApi {
 
   private record CachedResponse(long atMillis, CompletableFuture<Reply> answer) {}
 
-  /** The recent steps of one replica manager. They are empty if it does not answer or runs an older release. */
+  /**
+   * The recent steps of one replica manager. They are empty if it does not answer or runs an older
+   * release.
+   */
   private record ReplicaSteps(String name, List<JsonNode> steps) {}
 
   private record Steps(String at, List<ReplicaSteps> replicaManagers) {}

@@ -14,7 +14,11 @@ import grapevine.ordering.orders.QuotedLine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/cluster/test-orders}: places a normal order at a restaurant that does not exist, so no kitchen sees it and it counts in no sales figures. The order expires automatically, like every order that a restaurant does not answer. */
+/**
+ * {@code POST /v1/cluster/test-orders}: places a normal order at a restaurant that does not exist,
+ * so no kitchen sees it and it counts in no sales figures. The order expires automatically, like
+ * every order that a restaurant does not answer.
+ */
 record TestOrders(CallHandler calls) {
   /** No restaurant can have this id: theirs are in the catalogue or begin with a prefix. */
   static final String RESTAURANT = "test-order";

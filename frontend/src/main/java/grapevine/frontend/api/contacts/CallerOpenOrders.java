@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Finds the caller's open orders. Users often turn on notifications only after they have placed an order. */
+/**
+ * Finds the caller's open orders. Users often turn on notifications only after they have placed an
+ * order.
+ */
 public final class CallerOpenOrders {
   /** So many of the newest orders are looked at. Those for later come first. */
   private static final int NEWEST = 20;

@@ -3,9 +3,9 @@ package grapevine.frontend.api.contacts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.OutboundUrlValidator;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.OutboundUrlValidator;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.deliveries.DeliveryApi;
 import grapevine.frontend.http.Reply;
@@ -23,7 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/push-subscriptions}: manages the browsers in which a user receives push notifications about orders. */
+/**
+ * {@code /v1/push-subscriptions}: manages the browsers in which a user receives push notifications
+ * about orders.
+ */
 public record PushSubscriptionApi(CallHandler calls, DeliveryApi deliveries) {
   private static final String ALL = "/v1/push-subscriptions";
 
@@ -34,7 +37,10 @@ public record PushSubscriptionApi(CallHandler calls, DeliveryApi deliveries) {
         .delete(ALL + "/{subscriptionId}", calls.firstRepeatableWrite(PushSubscriptionApi::remove));
   }
 
-  /** A push subscription as the API returns it. Its endpoint and keys are left out, because they would let anyone send notifications to the browser. */
+  /**
+   * A push subscription as the API returns it. Its endpoint and keys are left out, because they
+   * would let anyone send notifications to the browser.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
       String id, PushSubscription.Purpose purpose, String restaurantId, String createdAt) {

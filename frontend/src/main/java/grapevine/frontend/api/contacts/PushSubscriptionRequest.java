@@ -35,13 +35,15 @@ record PushSubscriptionRequest(
     Bounds.optional("districts", districts, Bounds.TEXT_CHARS);
     if ((purpose == PushSubscription.Purpose.KITCHEN) != (restaurantId != null)) {
       throw new InvalidFieldException(
-          "restaurantId", "restaurantId is required for the purpose KITCHEN, and not allowed for other purposes");
+          "restaurantId",
+          "restaurantId is required for the purpose KITCHEN, and not allowed for other purposes");
     }
     if (postcode != null && districts != null) {
       throw new InvalidFieldException("districts", "districts cannot be combined with postcode");
     }
     if (purpose != PushSubscription.Purpose.COURIER && (postcode != null || districts != null)) {
-      throw new InvalidFieldException("purpose", "postcode and districts are allowed only for the purpose COURIER");
+      throw new InvalidFieldException(
+          "purpose", "postcode and districts are allowed only for the purpose COURIER");
     }
     if (withinMetres != null && postcode == null) {
       throw new InvalidFieldException("withinMetres", "withinMetres needs a postcode");
@@ -58,7 +60,8 @@ record PushSubscriptionRequest(
     String bare = urlSafe.replaceFirst("={1,2}$", "");
     if (!bare.matches("[\\w-]{" + (length * 4 + 2) / 3 + "}")) {
       throw new InvalidFieldException(
-          field, field + " must be " + length + " bytes in base64url, exactly as the browser provides it");
+          field,
+          field + " must be " + length + " bytes in base64url, exactly as the browser provides it");
     }
     return bare;
   }

@@ -19,7 +19,10 @@ import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets a courier claim a delivery or release it again. Only one courier can have a delivery at a time. */
+/**
+ * Lets a courier claim a delivery or release it again. Only one courier can have a delivery at a
+ * time.
+ */
 record ClaimApi(CallHandler calls) {
   void addTo(Router router) {
     router
@@ -31,7 +34,10 @@ record ClaimApi(CallHandler calls) {
 
   private record Claimed(String id, String status, String courier) {}
 
-  /** Claims or releases a delivery, and returns the courier who has it afterwards, or null if none does. */
+  /**
+   * Claims or releases a delivery, and returns the courier who has it afterwards, or null if none
+   * does.
+   */
   private interface Step {
     CompletableFuture<String> take(ClusterCall call, DeliveryQuery.FoundClaim found);
   }
@@ -63,7 +69,8 @@ record ClaimApi(CallHandler calls) {
             : found.terms().admit(call.viewer(), call.nowMillis());
     if (!isAdmitted) {
       CallerPermissions.requireApprovedCourier(call);
-      throw ProblemCode.NOT_ALLOWED.refused("Only the restaurant's own drivers can claim this delivery.");
+      throw ProblemCode.NOT_ALLOWED.refused(
+          "Only the restaurant's own drivers can claim this delivery.");
     }
     boolean isMine = courier.equals(found.courier());
     if (!isMine && (found.service() != FulfilmentType.DELIVERY || found.status().isFinal())) {

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.deliveries;
 
-import grapevine.ordering.deliveries.OfferResponses;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
@@ -16,9 +15,10 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.deliveries.OfferResponses;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.text.ParsedDistricts;

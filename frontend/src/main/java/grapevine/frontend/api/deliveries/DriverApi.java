@@ -17,8 +17,8 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.Actor;
@@ -32,7 +32,11 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets a restaurant choose which couriers are offered its deliveries, and assign individual deliveries to its own drivers. Both are causal updates, so they work even when most replica managers are unreachable. */
+/**
+ * Lets a restaurant choose which couriers are offered its deliveries, and assign individual
+ * deliveries to its own drivers. Both are causal updates, so they work even when most replica
+ * managers are unreachable.
+ */
 record DriverApi(CallHandler calls) {
   private static final String DRIVERS = "/v1/restaurants/{id}/drivers";
 
@@ -78,12 +82,14 @@ record DriverApi(CallHandler calls) {
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
         .thenCompose(
             known ->
-                call.update(body, new RestaurantEdit.SetDrivers(id, body.drivers(), call.nowMillis())))
+                call.update(
+                    body, new RestaurantEdit.SetDrivers(id, body.drivers(), call.nowMillis())))
         .thenApply(acknowledged -> Reply.json(200, new Shown(id, body.drivers())));
   }
 
   private static CompletableFuture<Reply> handOver(ClusterCall call) {
-    HandOverRequest body = JsonBody.readOr(call.request(), HandOverRequest.class, new HandOverRequest(null));
+    HandOverRequest body =
+        JsonBody.readOr(call.request(), HandOverRequest.class, new HandOverRequest(null));
     return order(call, OrderStatus.OUT_FOR_DELIVERY)
         .thenCompose(
             order ->
@@ -166,7 +172,8 @@ record DriverApi(CallHandler calls) {
             seen ->
                 Optional.ofNullable(seen.answer().account())
                     .filter(
-                        account -> account.standingOrFirst().jobs().get(restaurantId) == StaffRole.DRIVER)
+                        account ->
+                            account.standingOrFirst().jobs().get(restaurantId) == StaffRole.DRIVER)
                     .orElseThrow(
                         () ->
                             ProblemCode.FIELD_INVALID.refusedAt(

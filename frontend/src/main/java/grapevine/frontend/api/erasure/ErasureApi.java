@@ -17,19 +17,23 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.erasure.RequestErasure;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** {@code /v1/erasures}: requests the erasure of a person's data, and shows the progress of the erasure. */
-public record ErasureApi(CallHandler calls, OperatorPermissions operators, PasswordCheck passwords) {
+/**
+ * {@code /v1/erasures}: requests the erasure of a person's data, and shows the progress of the
+ * erasure.
+ */
+public record ErasureApi(
+    CallHandler calls, OperatorPermissions operators, PasswordCheck passwords) {
   public void addTo(Router router) {
     router
         .post("/v1/erasures", calls.lastWrite(this::repeat, this::ask))
@@ -38,8 +42,12 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
     new ErasurePreviewApi(calls, operators).addTo(router);
   }
 
-  /** The body of an erasure request. If it names no account and no orders, the caller's own data is erased. */
-  record RequestBody(String password, String account, List<String> orderIds, Boolean wholeCustomer) {
+  /**
+   * The body of an erasure request. If it names no account and no orders, the caller's own data is
+   * erased.
+   */
+  record RequestBody(
+      String password, String account, List<String> orderIds, Boolean wholeCustomer) {
     RequestBody {
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
       if (account != null) {
@@ -120,7 +128,8 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
   }
 
   /** No hash of the request is kept, because it would allow a guess at the name. */
-  private CompletableFuture<Boolean> isSame(ClusterCall call, RequestBody wish, ErasureScope first) {
+  private CompletableFuture<Boolean> isSame(
+      ClusterCall call, RequestBody wish, ErasureScope first) {
     if (wish.isOwn()) {
       return CompletableFuture.completedFuture(first.equals(ownScope(call)));
     }
@@ -158,7 +167,8 @@ public record ErasureApi(CallHandler calls, OperatorPermissions operators, Passw
         throw ProblemCode.LOGIN_REQUIRED.refused("Log in to erase your account.");
       }
       if (operators.hasCredential(call)) {
-        throw ProblemCode.FIELD_INVALID.refusedAt("/account", "Specify either account or orderIds.");
+        throw ProblemCode.FIELD_INVALID.refusedAt(
+            "/account", "Specify either account or orderIds.");
       }
       return CompletableFuture.completedFuture(ownScope(call));
     }

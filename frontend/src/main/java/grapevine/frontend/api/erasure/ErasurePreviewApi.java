@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** {@code GET /v1/erasure-preview}: shows an operator whose data an erasure would remove, and from how many orders. */
+/**
+ * {@code GET /v1/erasure-preview}: shows an operator whose data an erasure would remove, and from
+ * how many orders.
+ */
 record ErasurePreviewApi(CallHandler calls, OperatorPermissions operators) {
   /** More would not fit into a URL. */
   private static final int ORDERS_MAX = 100;
@@ -30,7 +33,9 @@ record ErasurePreviewApi(CallHandler calls, OperatorPermissions operators) {
     static Shown of(ErasureQuery.Preview found) {
       Account account = found.account();
       return new Shown(
-          account == null ? null : new AffectedAccount(account.id(), account.name(), account.role()),
+          account == null
+              ? null
+              : new AffectedAccount(account.id(), account.name(), account.role()),
           found.orders(),
           found.moreOrders());
     }

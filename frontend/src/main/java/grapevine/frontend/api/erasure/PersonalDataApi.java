@@ -14,9 +14,9 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.erasure.ErasureQuery;
+import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.erasure.PersonalDataPage;
 import grapevine.ordering.erasure.PersonalDataPage.Part;
-import grapevine.ordering.erasure.ErasureScope;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** {@code GET /v1/personal-data}: exports all data stored about a person as one file. Thread-safe. */
+/**
+ * {@code GET /v1/personal-data}: exports all data stored about a person as one file. Thread-safe.
+ */
 public final class PersonalDataApi {
   /** About 25,000 orders. A file is built in memory. */
   private static final int CHARS_MAX = 32 << 20;

@@ -13,7 +13,10 @@ import grapevine.ordering.erasure.ErasureQuery;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** {@code GET /v1/privacy}: reports how long this cluster keeps personal data, and which third parties receive it. */
+/**
+ * {@code GET /v1/privacy}: reports how long this cluster keeps personal data, and which third
+ * parties receive it.
+ */
 public record PrivacyApi(CallHandler calls) {
   public void addTo(Router router) {
     router.get("/v1/privacy", calls.endpoint(this::show));

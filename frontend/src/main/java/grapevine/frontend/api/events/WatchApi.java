@@ -1,6 +1,5 @@
 package grapevine.frontend.api.events;
 
-import grapevine.ordering.orders.KitchenFilter;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerPermissions;
@@ -15,21 +14,22 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.frontend.watch.StreamClient;
 import grapevine.frontend.watch.LiveStreams;
+import grapevine.frontend.watch.StreamClient;
 import grapevine.frontend.watch.StreamOpeningQueue;
 import grapevine.frontend.watch.Watch;
-import grapevine.ordering.Query;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.watch.WatchTarget;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.ThreadNames;
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.watch.WatchTarget;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The endpoints for server-sent events. {@code /v1/events} sends incremental changes for several orders or lists on one stream. The other endpoints send a whole order, or the first page of a list, in the format of the same path without {@code /events}. */
+/**
+ * The endpoints for server-sent events. {@code /v1/events} sends incremental changes for several
+ * orders or lists on one stream. The other endpoints send a whole order, or the first page of a
+ * list, in the format of the same path without {@code /events}.
+ */
 public final class WatchApi {
   private static final int WATCHES_MAX = 16;
   private static final String WATCH = "watch";
@@ -94,7 +98,9 @@ public final class WatchApi {
   }
 
   private CompletableFuture<Reply> whole(
-      ApiRequest request, String event, Function<ClusterCall, CompletableFuture<WatchTarget>> check) {
+      ApiRequest request,
+      String event,
+      Function<ClusterCall, CompletableFuture<WatchTarget>> check) {
     return open(
         request, List.of(call -> check.apply(call).thenApply(it -> Watch.whole(event, it))));
   }
@@ -102,7 +108,10 @@ public final class WatchApi {
   private CompletableFuture<Reply> changes(ApiRequest request) {
     List<String> names = request.parameters().all(WATCH);
     if (names.isEmpty() || names.size() > WATCHES_MAX || Set.copyOf(names).size() < names.size()) {
-      String rule = "Send the parameter watch 1 to " + WATCHES_MAX + " times, each time with a different value. ";
+      String rule =
+          "Send the parameter watch 1 to "
+              + WATCHES_MAX
+              + " times, each time with a different value. ";
       throw QueryParameters.refusal(rule + KINDS);
     }
     return open(request, names.stream().map(this::named).toList());
@@ -148,7 +157,8 @@ public final class WatchApi {
   }
 
   private static WatchTarget.KitchenBoard board(String restaurantId, KitchenFilter status) {
-    return new WatchTarget.KitchenBoard(PathIds.restaurant(restaurantId), status, WatchTarget.LIST_MAX);
+    return new WatchTarget.KitchenBoard(
+        PathIds.restaurant(restaurantId), status, WatchTarget.LIST_MAX);
   }
 
   private CompletableFuture<Reply> open(ApiRequest request, List<WatchResolver> wishes) {
@@ -167,7 +177,8 @@ public final class WatchApi {
           Customer customer = call.customer();
           Token seen = call.token().orElseThrow();
           return streams.open(
-              new StreamClient(call.viewer(), customer.session(), seen, calls.sessions()::expiryMillis),
+              new StreamClient(
+                  call.viewer(), customer.session(), seen, calls.sessions()::expiryMillis),
               watches);
         });
   }
@@ -184,10 +195,12 @@ public final class WatchApi {
                     OrderView.of(call.viewer(), seen.answer().actors())));
   }
 
-  private static CompletableFuture<WatchTarget> checkBoard(ClusterCall call, WatchTarget.KitchenBoard board) {
+  private static CompletableFuture<WatchTarget> checkBoard(
+      ClusterCall call, WatchTarget.KitchenBoard board) {
     CallerPermissions.requireAccount(call);
     // Without a time, so that thousands of kitchens do not all have their past takings added up.
-    return call.ask(new OrderQuery.ListKitchenOrders(board.restaurantId(), call.viewer(), true, 1, null))
+    return call.ask(
+            new OrderQuery.ListKitchenOrders(board.restaurantId(), call.viewer(), true, 1, null))
         .thenApply(seen -> board);
   }
 
@@ -196,9 +209,12 @@ public final class WatchApi {
     return checkClaimed(call, limit).thenApply(own -> new WatchTarget.Offers(limit));
   }
 
-  private static CompletableFuture<WatchTarget> checkOwnOffers(ClusterCall call, String restaurantId) {
+  private static CompletableFuture<WatchTarget> checkOwnOffers(
+      ClusterCall call, String restaurantId) {
     CallerPermissions.require(
-        call, call.viewer().drivesFor(restaurantId), "Only the restaurant's own drivers can do this.");
+        call,
+        call.viewer().drivesFor(restaurantId),
+        "Only the restaurant's own drivers can do this.");
     return checkClaimed(call, 1)
         .thenApply(own -> new WatchTarget.RestaurantOffers(restaurantId, Watch.OFFERS_MAX));
   }
@@ -213,7 +229,8 @@ public final class WatchApi {
   private static CompletableFuture<WatchTarget> checkClaimed(ClusterCall call, int limit) {
     String courier = CallerPermissions.requireCourier(call);
     return call.ask(new DeliveryQuery.ListClaimed(courier, 1, null))
-        .thenApply(seen -> new WatchTarget.ClaimedDeliveries(courier, limit, call.viewer().rights()));
+        .thenApply(
+            seen -> new WatchTarget.ClaimedDeliveries(courier, limit, call.viewer().rights()));
   }
 
   private static CompletableFuture<WatchTarget> checkMessages(
@@ -224,7 +241,8 @@ public final class WatchApi {
     return call.ask(
             new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null, call.loggedIn()))
         .thenApply(
-            ordered -> new WatchTarget.QueryTarget(inbox, inboxes(viewer, ordered.answer().page())));
+            ordered ->
+                new WatchTarget.QueryTarget(inbox, inboxes(viewer, ordered.answer().page())));
   }
 
   /** The inboxes to watch. Restaurants where the customer orders later are found by the checks. */

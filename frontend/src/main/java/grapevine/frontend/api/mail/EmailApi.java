@@ -1,8 +1,8 @@
 package grapevine.frontend.api.mail;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.InvalidFieldException;
 import grapevine.common.Hash128;
+import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -17,11 +17,11 @@ import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.mail.HashedRecipient;
-import grapevine.ordering.mail.UnsentReason;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.Recipient;
 import grapevine.ordering.mail.RequestConfirmationMail;
+import grapevine.ordering.mail.UnsentReason;
 import grapevine.ordering.text.EmailParser;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

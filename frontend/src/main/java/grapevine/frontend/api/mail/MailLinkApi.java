@@ -21,7 +21,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** {@code /v1/mail-links}: handles the links in emails. They work on any device, regardless of who is logged in there. Each is a POST, so that the link's secret appears in no log and a link scanner cannot trigger the action. */
+/**
+ * {@code /v1/mail-links}: handles the links in emails. They work on any device, regardless of who
+ * is logged in there. Each is a POST, so that the link's secret appears in no log and a link
+ * scanner cannot trigger the action.
+ */
 record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
   private static final int SECRET_CHARS_MAX = 2 * Bounds.ID_CHARS;
 
@@ -105,7 +109,9 @@ record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
                   .thenCompose(
                       right ->
                           ForcedCall.decide(
-                              call, hashes, new ConfirmEmailAddress(person, hashes, call.nowMillis())));
+                              call,
+                              hashes,
+                              new ConfirmEmailAddress(person, hashes, call.nowMillis())));
             })
         .thenApply(done -> Reply.json(200, Map.of("confirmed", true)));
   }

@@ -16,7 +16,10 @@ import grapevine.ordering.text.EmailParser;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/password-resets}: emails a link for choosing a new password. It takes the same steps and returns the same response whether or not an email is sent. */
+/**
+ * {@code POST /v1/password-resets}: emails a link for choosing a new password. It takes the same
+ * steps and returns the same response whether or not an email is sent.
+ */
 record PasswordResetApi(CallHandler calls, MailKeys keys) {
 
   void addTo(Router router) {

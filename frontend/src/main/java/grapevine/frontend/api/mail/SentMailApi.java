@@ -9,13 +9,15 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.mail.AccountMail;
 import grapevine.ordering.mail.MailQuery;
-import grapevine.ordering.outbox.Action;
 import grapevine.ordering.notifications.Notification;
+import grapevine.ordering.outbox.Action;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/mails}: lets operators see the delivery status of recent emails and send a test email. */
+/**
+ * {@code /v1/mails}: lets operators see the delivery status of recent emails and send a test email.
+ */
 record SentMailApi(CallHandler calls, OperatorPermissions operators, EmailApi email) {
 
   void addTo(Router router) {

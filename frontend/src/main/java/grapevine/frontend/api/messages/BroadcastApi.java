@@ -15,7 +15,10 @@ import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.messages.ThreadNames;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends one message to many accounts: {@code POST /v1/restaurants/{id}/broadcasts} to all customers of a restaurant, and {@code POST /v1/broadcasts} to all couriers. */
+/**
+ * Sends one message to many accounts: {@code POST /v1/restaurants/{id}/broadcasts} to all customers
+ * of a restaurant, and {@code POST /v1/broadcasts} to all couriers.
+ */
 record BroadcastApi(CallHandler calls) {
   void addTo(Router router) {
     router

@@ -128,7 +128,8 @@ record MessageApi(CallHandler calls) {
               if (unread.isEmpty()) {
                 return CompletableFuture.completedFuture(done);
               }
-              Operation facts = new MarkRead(ThreadNames.inboxOf(accountId), unread, calls.nowMillis());
+              Operation facts =
+                  new MarkRead(ThreadNames.inboxOf(accountId), unread, calls.nowMillis());
               return call.update(body, facts).thenApply(acknowledged -> done);
             });
   }

@@ -55,7 +55,8 @@ record OrderMessages(CallHandler calls) {
           "Only the order's customer, restaurant and courier can send messages about it. Nobody can after the customer's data is erased.");
     }
     Role as = role(part.actors().get(0));
-    return new MessageSender.Address(ThreadKind.ORDER, ThreadNames.ofOrder(orderId), null, orderId, as);
+    return new MessageSender.Address(
+        ThreadKind.ORDER, ThreadNames.ofOrder(orderId), null, orderId, as);
   }
 
   private static Role role(Actor actor) {

@@ -10,15 +10,18 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.OfficeQuery;
-import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.orders.OrderNumber;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code GET /v1/record}: reads the audit log, which records who performed each privileged action and when. The API cannot change the log. */
+/**
+ * {@code GET /v1/record}: reads the audit log, which records who performed each privileged action
+ * and when. The API cannot change the log.
+ */
 record AuditLogApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router.get("/v1/record", this::list, "kind", "limit", "cursor");
@@ -57,13 +60,15 @@ record AuditLogApi(CallHandler calls, OperatorPermissions operators) {
     static Shown of(OfficeQuery.NamedAuditEntry found) {
       AuditEntry entry = found.entry();
       AuditedAction deed = entry.deed();
-      ActorKind nobody = deed.kind() == AuditedAction.Kind.RETENTION ? ActorKind.CLUSTER : ActorKind.CREDENTIAL;
+      ActorKind nobody =
+          deed.kind() == AuditedAction.Kind.RETENTION ? ActorKind.CLUSTER : ActorKind.CREDENTIAL;
       String orderId = deed.orderId();
       return new Shown(
           found.id(),
           Rfc3339.ofMillis(entry.atMillis()),
           deed.kind(),
-          new ShownActor(entry.by() == null ? nobody : ActorKind.ACCOUNT, entry.by(), found.byName()),
+          new ShownActor(
+              entry.by() == null ? nobody : ActorKind.ACCOUNT, entry.by(), found.byName()),
           NamedReference.of(deed.accountId(), found.accountName()),
           NamedReference.of(deed.restaurantId(), found.restaurantName()),
           orderId == null ? null : new OrderReference(orderId, OrderNumber.of(orderId)),

@@ -14,9 +14,9 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.CourierApproval;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.StuckReason;
+import grapevine.ordering.orders.OrderResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** {@code /v1/office}: lets operators search all restaurants, accounts and orders in the cluster. */
+/**
+ * {@code /v1/office}: lets operators search all restaurants, accounts and orders in the cluster.
+ */
 public record BackOfficeApi(CallHandler calls, OperatorPermissions operators) {
   /** Somebody who asks to be erased may have ordered years ago. */
   private static final int DAYS_MAX = 3_660;
@@ -39,7 +41,8 @@ public record BackOfficeApi(CallHandler calls, OperatorPermissions operators) {
     new AuditLogApi(calls, operators).addTo(router);
   }
 
-  private record Restaurants(List<OfficeQuery.RestaurantResult> items, String nextCursor, int looked) {}
+  private record Restaurants(
+      List<OfficeQuery.RestaurantResult> items, String nextCursor, int looked) {}
 
   private record Accounts(@JsonUnwrapped AccountApi.Page page, int looked) {}
 
@@ -57,7 +60,8 @@ public record BackOfficeApi(CallHandler calls, OperatorPermissions operators) {
 
   private CompletableFuture<Reply> accounts(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    CourierApproval approval = choice(parameters, "approval", CourierApproval.values()).orElse(null);
+    CourierApproval approval =
+        choice(parameters, "approval", CourierApproval.values()).orElse(null);
     return answer(
         request,
         new OfficeQuery.SearchAccounts(text(parameters), approval, Paging.cursor(parameters)),

@@ -16,14 +16,17 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderNumber;
-import grapevine.ordering.payments.StartReconciliation;
-import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.ResolvePaymentIssue;
+import grapevine.ordering.payments.StartReconciliation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Lists the payment problems that a person has to resolve, and the reconciliations of the payment ledger with Stripe's records. */
+/**
+ * Lists the payment problems that a person has to resolve, and the reconciliations of the payment
+ * ledger with Stripe's records.
+ */
 record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
   void addTo(Router router) {
     router
@@ -122,7 +125,10 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
     }
   }
 
-  /** An endpoint for payment problems. It receives the restaurant whose problems the caller may see, or null for all restaurants. */
+  /**
+   * An endpoint for payment problems. It receives the restaurant whose problems the caller may see,
+   * or null for all restaurants.
+   */
   private interface CasesWork {
     CompletableFuture<Reply> on(ClusterCall call, String restaurantId);
   }
@@ -144,12 +150,15 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
   }
 
   private static CompletableFuture<Reply> cases(ClusterCall call, String restaurantId) {
-    var query = new OfficeQuery.ListPaymentIssues(restaurantId, Paging.cursor(call.request().parameters()));
-    return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> call.show(query, PaymentProblemsApi::shown));
+    var query =
+        new OfficeQuery.ListPaymentIssues(restaurantId, Paging.cursor(call.request().parameters()));
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.show(query, PaymentProblemsApi::shown));
   }
 
   private static Page<OrderWithProblems> shown(OfficeQuery.FoundPaymentIssues found) {
-    return new Page<>(found.items().stream().map(OrderWithProblems::of).toList(), found.nextCursor());
+    return new Page<>(
+        found.items().stream().map(OrderWithProblems::of).toList(), found.nextCursor());
   }
 
   /** Somebody else may have been quicker, so the answer is the list as it is now. */
@@ -159,7 +168,8 @@ record PaymentProblemsApi(CallHandler calls, OperatorPermissions operators) {
       throw ProblemCode.NOT_ALLOWED.refused(
           "The customer is owed this money. Pay it back, and mark the refund as repaid.");
     }
-    ResolvePaymentIssue tick = new ResolvePaymentIssue(PathIds.order(body.orderId()), body.caseId(), restaurantId);
+    ResolvePaymentIssue tick =
+        new ResolvePaymentIssue(PathIds.order(body.orderId()), body.caseId(), restaurantId);
     return call.force(call.callId(), call.requestHash(body), tick)
         .thenCompose(ruled -> call.readBack(new OfficeQuery.ListPaymentIssues(restaurantId, null)))
         .thenApply(seen -> Reply.json(200, shown(seen.answer())));

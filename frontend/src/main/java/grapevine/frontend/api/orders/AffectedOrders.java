@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.Reply;
-import grapevine.ordering.OpeningHours;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
@@ -24,7 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** After a restaurant changes a setting, lists the existing orders that the new setting would have refused. These orders are not changed: the owner decides whether to keep each one. Only orders that the kitchen has not answered, or has accepted for a later time, are listed. The caller has already checked permissions and made the change. */
+/**
+ * After a restaurant changes a setting, lists the existing orders that the new setting would have
+ * refused. These orders are not changed: the owner decides whether to keep each one. Only orders
+ * that the kitchen has not answered, or has accepted for a later time, are listed. The caller has
+ * already checked permissions and made the change.
+ */
 public record AffectedOrders(ClusterCall call, String restaurantId, long nowMillis) {
   record Affected(String id, String number, String wantedAt) {}
 
@@ -98,7 +103,8 @@ public record AffectedOrders(ClusterCall call, String restaurantId, long nowMill
             .distinct()
             .toList()) {
       QuoteRequest nothing =
-          new QuoteRequest(restaurantId, FulfilmentType.DELIVERY, postcode.text(), List.of(), null, 0);
+          new QuoteRequest(
+              restaurantId, FulfilmentType.DELIVERY, postcode.text(), List.of(), null, 0);
       asked =
           asked
               .thenCompose(before -> call.readBack(new OrderQuery.GetQuote(nothing, nowMillis)))

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads all open orders of a restaurant, including those scheduled for later. The caller must check permissions. */
+/**
+ * Reads all open orders of a restaurant, including those scheduled for later. The caller must check
+ * permissions.
+ */
 final class OpenOrders {
   /** Who has the cluster's credential may run a restaurant, but has no account to ask with. */
   static final Viewer CHECKED = new Viewer("operator", "operator", Role.OPERATOR);

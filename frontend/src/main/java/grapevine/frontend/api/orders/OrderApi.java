@@ -1,6 +1,5 @@
 package grapevine.frontend.api.orders;
 
-import grapevine.ordering.orders.KitchenFilter;
 import grapevine.frontend.api.BodyCache;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerPermissions;
@@ -12,12 +11,17 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
-import grapevine.ordering.watch.WatchTarget;
-import grapevine.ordering.orders.OrderResponse;
+import grapevine.ordering.orders.KitchenFilter;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderResponse;
+import grapevine.ordering.watch.WatchTarget;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/orders}: reads orders. Only an order's customer, restaurant and courier, and operators, can see it. All other callers get the same response as for an order that does not exist. */
+/**
+ * {@code /v1/orders}: reads orders. Only an order's customer, restaurant and courier, and
+ * operators, can see it. All other callers get the same response as for an order that does not
+ * exist.
+ */
 public final class OrderApi {
   private final CallHandler calls;
 
@@ -51,7 +55,8 @@ public final class OrderApi {
   public static CompletableFuture<Reply> changed(ClusterCall call) {
     return call.readBack(query(call))
         .thenApply(
-            seen -> Reply.json(200, OrderResponse.changed(seen.answer().order(), seen.durability())));
+            seen ->
+                Reply.json(200, OrderResponse.changed(seen.answer().order(), seen.durability())));
   }
 
   public static Reply unchanged(ClusterCall.QueryResult<OrderQuery.FoundOrder> seen) {
@@ -112,6 +117,7 @@ public final class OrderApi {
   public static CompletableFuture<Reply> list(
       ClusterCall call, Query<OrderQuery.FoundOrders> query) {
     return call.ask(query)
-        .thenApply(seen -> Reply.json(200, OrderResponse.of(seen.answer().page(), seen.durability())));
+        .thenApply(
+            seen -> Reply.json(200, OrderResponse.of(seen.answer().page(), seen.durability())));
   }
 }

@@ -16,26 +16,31 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.CommandAuthorization;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderFold;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderResponse;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
-import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderView;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/orders/{id}/{command}}: lets an order's customer, restaurant or courier change its status. {@link CommandAuthorization} decides from the current status whether the command is allowed. A concurrent command may still override this one, so the response contains {@code "settled":false}. */
+/**
+ * {@code POST /v1/orders/{id}/{command}}: lets an order's customer, restaurant or courier change
+ * its status. {@link CommandAuthorization} decides from the current status whether the command is
+ * allowed. A concurrent command may still override this one, so the response contains {@code
+ * "settled":false}.
+ */
 record OrderCommandApi(CallHandler calls) {
   private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
 

@@ -7,11 +7,11 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.RemoveOrderItems;
 import java.util.EnumSet;
@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** {@code POST /v1/orders/{id}/shorten}: lets the kitchen remove sold-out dishes from an accepted order. An operator can correct a completed order in the same way. */
+/**
+ * {@code POST /v1/orders/{id}/shorten}: lets the kitchen remove sold-out dishes from an accepted
+ * order. An operator can correct a completed order in the same way.
+ */
 final class OrderItemRemoval {
   private static final Set<OrderStatus> FROM =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);
@@ -32,7 +35,8 @@ final class OrderItemRemoval {
   record Body(List<RemoveOrderItems.RemainingQuantity> lines, String reason) {
     Body {
       if (lines == null || lines.isEmpty()) {
-        throw new IllegalArgumentException("lines is required: the remaining quantity of each changed order line");
+        throw new IllegalArgumentException(
+            "lines is required: the remaining quantity of each changed order line");
       }
       Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
     }
@@ -40,7 +44,10 @@ final class OrderItemRemoval {
     Map<Integer, Integer> left() {
       return lines.stream()
           .collect(
-              Collectors.toMap(RemoveOrderItems.RemainingQuantity::line, RemoveOrderItems.RemainingQuantity::quantity, Math::min));
+              Collectors.toMap(
+                  RemoveOrderItems.RemainingQuantity::line,
+                  RemoveOrderItems.RemainingQuantity::quantity,
+                  Math::min));
     }
   }
 

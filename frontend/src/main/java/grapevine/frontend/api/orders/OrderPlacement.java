@@ -6,12 +6,12 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Query;
-import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.Billing;
+import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.OrderPrivacy;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
@@ -137,7 +137,9 @@ record OrderPlacement(
    */
   private OrderPrivacy privacy(DriverPolicy drivers) {
     OrderPrivacy privacy =
-        drivers == null ? OrderPrivacy.NONE : new OrderPrivacy(isLoggedIn, request.doorNote(), drivers);
+        drivers == null
+            ? OrderPrivacy.NONE
+            : new OrderPrivacy(isLoggedIn, request.doorNote(), drivers);
     return privacy.equals(OrderPrivacy.NONE) ? null : privacy;
   }
 }

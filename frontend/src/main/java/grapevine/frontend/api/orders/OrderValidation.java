@@ -9,7 +9,10 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.FoldedText;
 import java.util.regex.Pattern;
 
-/** Validates an order's fields before the cluster is called. Checks that depend on the restaurant are made later, when the basket is priced. */
+/**
+ * Validates an order's fields before the cluster is called. Checks that depend on the restaurant
+ * are made later, when the basket is priced.
+ */
 final class OrderValidation {
   /** The shortest numbers that couriers can call. */
   private static final int PHONE_DIGITS_MIN = 7;

@@ -11,10 +11,10 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
@@ -24,9 +24,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code POST /v1/orders}: places an order in two steps. First a query prices the basket, unless a recent price is cached; this query also finds the order if an earlier attempt has already placed it. Then an update places the order at these prices.
+ * {@code POST /v1/orders}: places an order in two steps. First a query prices the basket, unless a
+ * recent price is cached; this query also finds the order if an earlier attempt has already placed
+ * it. Then an update places the order at these prices.
  *
- * <p>All checks run between the two steps (R6b), except those of limited stock and vouchers, which need a forced update.
+ * <p>All checks run between the two steps (R6b), except those of limited stock and vouchers, which
+ * need a forced update.
  */
 public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
   private static final String REPLAYED = "Idempotent-Replayed";
@@ -44,7 +47,8 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
   /** Leaves out the cache, which holds what customers may order. */
   CompletableFuture<Reply> placeByTelephone(
       ClusterCall call, String callerId, OrderRequest request) {
-    OrderPlacement placement = OrderPlacement.ofTelephone(call, callerId, request, calls.nowMillis());
+    OrderPlacement placement =
+        OrderPlacement.ofTelephone(call, callerId, request, calls.nowMillis());
     return openData
         .ask(call, placement.toQuery(true))
         .thenCompose(seen -> carryOut(call, placement, seen));
@@ -149,7 +153,8 @@ public record PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCa
             acknowledged -> conclude(call, facts, acknowledged.known(), acknowledged.durability()));
   }
 
-  private static void requireSameRequest(OrderPlacement placement, OrderQuery.PreparedOrder prepared) {
+  private static void requireSameRequest(
+      OrderPlacement placement, OrderQuery.PreparedOrder prepared) {
     if (!placement.requestHash().equals(prepared.existingRequestHash())) {
       throw ProblemCode.IDEMPOTENCY_KEY_REUSED.refused();
     }

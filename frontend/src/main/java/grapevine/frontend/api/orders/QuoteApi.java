@@ -13,7 +13,10 @@ import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/quotes}: prices a basket. If the basket cannot be ordered, the quote lists the reasons. */
+/**
+ * {@code POST /v1/quotes}: prices a basket. If the basket cannot be ordered, the quote lists the
+ * reasons.
+ */
 record QuoteApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
   /** No order has this id, so none is looked up. */
   private static final String NO_ORDER = "";

@@ -11,7 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Caches the prices of baskets that can be ordered and contain no dish with limited stock. A cached price can be served to any client that has seen no newer state than the one it was computed from, because a slightly lagging replica manager would return the same price. Entries expire quickly, so that price changes take effect soon. */
+/**
+ * Caches the prices of baskets that can be ordered and contain no dish with limited stock. A cached
+ * price can be served to any client that has seen no newer state than the one it was computed from,
+ * because a slightly lagging replica manager would return the same price. Entries expire quickly,
+ * so that price changes take effect soon.
+ */
 final class QuoteCache {
   static final long AGE_MILLIS_MAX = 5_000;
   static final int BASKETS_MAX = 1_024;
@@ -55,7 +60,8 @@ final class QuoteCache {
    * @param call the one that has just got this answer
    * @param atMillis the time for which the basket was priced
    */
-  void put(ClusterCall call, QuoteRequest basket, OrderQuery.PreparedOrder prepared, long atMillis) {
+  void put(
+      ClusterCall call, QuoteRequest basket, OrderQuery.PreparedOrder prepared, long atMillis) {
     if (prepared.existing() == null && !prepared.mustBeForced() && prepared.quote().orderable()) {
       priced.put(
           new Key(basket, prepared.personal() == null ? null : call.customer().id()),

@@ -7,7 +7,11 @@ import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.concurrent.CompletableFuture;
 
-/** Releases what an order had reserved, such as limited stock, as soon as the order ends and before the response is sent. A customer who cancels can therefore order the same again immediately. If the release fails, the replica managers perform it later. */
+/**
+ * Releases what an order had reserved, such as limited stock, as soon as the order ends and before
+ * the response is sent. A customer who cancels can therefore order the same again immediately. If
+ * the release fails, the replica managers perform it later.
+ */
 final class ReservationRelease {
   /** An order settles within milliseconds, but a replica manager may hear of it a second later. */
   private static final long[] PAUSES_MILLIS = {20, 40, 80, 160, 300, 400, 500};
@@ -30,7 +34,10 @@ final class ReservationRelease {
   }
 
   private static CompletableFuture<Void> adjust(
-      ClusterCall call, OrderQuery.GetAdjustment query, ClusterCall.QueryResult<Answer> seen, int pauses) {
+      ClusterCall call,
+      OrderQuery.GetAdjustment query,
+      ClusterCall.QueryResult<Answer> seen,
+      int pauses) {
     OrderQuery.FoundAdjustment found = ClusterCall.understood(query, seen).answer();
     AdjustReservation adjustment = found.adjustment();
     if (found.isReady()) {

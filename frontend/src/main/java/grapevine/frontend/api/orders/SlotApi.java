@@ -19,14 +19,14 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuarterHour;
 import grapevine.ordering.orders.ReserveSlots;
@@ -42,7 +42,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/restaurants/{id}/slots}: the 15-minute time slots for which a restaurant takes orders. The owner or an operator can limit the number of orders per slot. */
+/**
+ * {@code /v1/restaurants/{id}/slots}: the 15-minute time slots for which a restaurant takes orders.
+ * The owner or an operator can limit the number of orders per slot.
+ */
 record SlotApi(CallHandler calls, OperatorPermissions operators) {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final int OFFERED = 4;

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/telephone-orders}: lets the kitchen enter an order that it takes over the phone. Such an order is priced and placed like any other, but is accepted immediately. */
+/**
+ * {@code /v1/telephone-orders}: lets the kitchen enter an order that it takes over the phone. Such
+ * an order is priced and placed like any other, but is accepted immediately.
+ */
 record TelephoneOrderApi(
     CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData, GuestIdSigner guests) {
   private static final int NATIONAL_DIGITS = 10;
@@ -76,7 +79,9 @@ record TelephoneOrderApi(
             seen ->
                 seen.answer()
                     .quote()
-                    .payableBy(AvailablePaymentMethods.onTheTelephone(seen.answer().payment()).possible()));
+                    .payableBy(
+                        AvailablePaymentMethods.onTheTelephone(seen.answer().payment())
+                            .possible()));
   }
 
   private static CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {

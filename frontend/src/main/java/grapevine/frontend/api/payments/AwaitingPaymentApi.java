@@ -7,8 +7,8 @@ import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.ReadRetry;
-import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.api.orders.AvailablePaymentMethods;
+import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -22,7 +22,10 @@ import grapevine.ordering.payments.PaymentMethod;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The endpoints for an order that is awaiting online payment: the customer can have the payment checked, or switch to paying at the door. */
+/**
+ * The endpoints for an order that is awaiting online payment: the customer can have the payment
+ * checked, or switch to paying at the door.
+ */
 final class AwaitingPaymentApi {
   private static final int CHECKS_MAX = 3;
   private static final long SPAN_MILLIS = 15_000;

@@ -13,14 +13,18 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.PaymentTerms;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Manages the payment methods that a restaurant accepts, and the Stripe account that an operator assigns to it. Both are causal updates, so they work even when most replica managers are unreachable. */
+/**
+ * Manages the payment methods that a restaurant accepts, and the Stripe account that an operator
+ * assigns to it. Both are causal updates, so they work even when most replica managers are
+ * unreachable.
+ */
 record PaymentMethodsApi(CallHandler calls, OperatorPermissions operators) {
   private static final String PAYMENTS = "/v1/restaurants/{id}/payments";
 

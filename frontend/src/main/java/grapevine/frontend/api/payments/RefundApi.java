@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Lets owners and operators refund payments. A forced update decides whether enough of the payment is left to refund. */
+/**
+ * Lets owners and operators refund payments. A forced update decides whether enough of the payment
+ * is left to refund.
+ */
 record RefundApi(CallHandler calls) {
   void addTo(Router router) {
     router

@@ -13,15 +13,19 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.StartReconciliation;
-import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.stripe.StripeEvents;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/stripe/events}: receives Stripe's webhook events. An event only prompts the cluster to fetch the current state from Stripe. Stripe retries any event that does not get a 200, so failures are simply returned to Stripe. */
+/**
+ * {@code POST /v1/stripe/events}: receives Stripe's webhook events. An event only prompts the
+ * cluster to fetch the current state from Stripe. Stripe retries any event that does not get a 200,
+ * so failures are simply returned to Stripe.
+ */
 record StripeEventApi(
     CallHandler calls, StripeEvents events, String clusterId, CardHoldChecks holds) {
   private static final int BYTES_MAX = 512 * 1024;

@@ -21,7 +21,11 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import java.util.concurrent.CompletableFuture;
 
-/** Accepts photo uploads from restaurants, and serves each photo publicly in several sizes. A photo's URL contains its hash, so a repeated upload is harmless and browsers may cache the photo indefinitely. */
+/**
+ * Accepts photo uploads from restaurants, and serves each photo publicly in several sizes. A
+ * photo's URL contains its hash, so a repeated upload is harmless and browsers may cache the photo
+ * indefinitely.
+ */
 public final class PhotoApi {
   private static final int BYTES_MAX = 25 << 20;
   private static final int WAITING_MAX = 16;
@@ -90,7 +94,9 @@ public final class PhotoApi {
     PhotoSize size =
         PhotoSize.named(request.capture(1))
             .orElseThrow(
-                () -> ProblemCode.NOT_FOUND.refused("The photo size must be small, medium or large."));
+                () ->
+                    ProblemCode.NOT_FOUND.refused(
+                        "The photo size must be small, medium or large."));
     return cache
         .get(request.capture(0), size)
         .thenApply(

@@ -14,7 +14,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
-/** Caches the most frequently shown photos. Concurrent requests for a missing photo share one fetch, and only a few fetches run at a time, because each keeps all sizes of a photo in memory. Thread-safe. */
+/**
+ * Caches the most frequently shown photos. Concurrent requests for a missing photo share one fetch,
+ * and only a few fetches run at a time, because each keeps all sizes of a photo in memory.
+ * Thread-safe.
+ */
 final class PhotoCache {
   static final int FETCHES_MAX = 6;
   static final int WANTED_MAX = 512;

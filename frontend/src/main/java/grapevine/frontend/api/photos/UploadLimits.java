@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Limits the memory that photo uploads use at a front end, and the rate at which one restaurant can upload photos. Each front end counts separately. Thread-safe. */
+/**
+ * Limits the memory that photo uploads use at a front end, and the rate at which one restaurant can
+ * upload photos. Each front end counts separately. Thread-safe.
+ */
 final class UploadLimits {
   static final long HELD_BYTES_MAX = 40 << 20;
 

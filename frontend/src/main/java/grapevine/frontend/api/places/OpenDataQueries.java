@@ -6,10 +6,10 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.QueryResult;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
+import grapevine.ordering.places.OpenDataUpdate;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
-import grapevine.ordering.places.OpenDataUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Runs queries whose answers depend on external open data, such as the coordinates of a postcode. If that data is missing, this class requests it from the providers, waits briefly, and then answers with the data available. Thread-safe. */
+/**
+ * Runs queries whose answers depend on external open data, such as the coordinates of a postcode.
+ * If that data is missing, this class requests it from the providers, waits briefly, and then
+ * answers with the data available. Thread-safe.
+ */
 public final class OpenDataQueries {
   static final long WAIT_MILLIS_MAX = 1_500;
 
@@ -44,7 +48,8 @@ public final class OpenDataQueries {
   }
 
   /** Returns the best answer so far, and never a {@link PlaceQuery.Awaiting}. */
-  public <A extends Answer> CompletableFuture<QueryResult<A>> ask(ClusterCall call, Query<A> query) {
+  public <A extends Answer> CompletableFuture<QueryResult<A>> ask(
+      ClusterCall call, Query<A> query) {
     return call.askOpen(query).thenCompose(first -> best(call, query, first));
   }
 
@@ -86,7 +91,8 @@ public final class OpenDataQueries {
     return call.askLater(query, PAUSE_MILLIS)
         .thenCompose(
             seen ->
-                seen.answer() instanceof PlaceQuery.Awaiting awaiting && want(call, awaiting.wants())
+                seen.answer() instanceof PlaceQuery.Awaiting awaiting
+                        && want(call, awaiting.wants())
                     ? again(call, query, seen, untilNanos)
                     : CompletableFuture.completedFuture(seen))
         // If asking again fails, the last answer is still good.

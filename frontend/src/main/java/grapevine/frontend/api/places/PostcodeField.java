@@ -6,7 +6,10 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.PostcodeParser;
 import java.util.Optional;
 
-/** Parses the postcode in a request. If it is invalid, the error suggests the postcode that was probably meant. */
+/**
+ * Parses the postcode in a request. If it is invalid, the error suggests the postcode that was
+ * probably meant.
+ */
 public final class PostcodeField {
   private PostcodeField() {}
 

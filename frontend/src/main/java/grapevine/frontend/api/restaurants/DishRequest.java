@@ -1,11 +1,11 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.text.TextCleaner;
 import java.util.ArrayList;
@@ -14,9 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The body of a request that adds or edits a dish. Omitted fields keep their value. A new dish needs a category, a name and a price.
+ * The body of a request that adds or edits a dish. Omitted fields keep their value. A new dish
+ * needs a category, a name and a price.
  *
- * @param allergensStated true with an empty list declares that the dish contains none of the fourteen allergens. Otherwise an empty list means that the allergens are unknown
+ * @param allergensStated true with an empty list declares that the dish contains none of the
+ *     fourteen allergens. Otherwise an empty list means that the allergens are unknown
  */
 public record DishRequest(
     String category,

@@ -20,7 +20,10 @@ final class EditRefused {
       return now.orElse(null);
     }
     String text = sent.strip();
-    unless(TextCleaner.length(text) <= max, pointer, "This field can have at most " + max + " characters.");
+    unless(
+        TextCleaner.length(text) <= max,
+        pointer,
+        "This field can have at most " + max + " characters.");
     return text.isEmpty() ? null : text;
   }
 

@@ -12,15 +12,15 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.menus.FileRejectionReason;
 import grapevine.menus.ImportOverrides;
+import grapevine.menus.ImportReport;
 import grapevine.menus.ImportedDish;
-import grapevine.menus.SkippedRow;
 import grapevine.menus.MenuExport;
 import grapevine.menus.MenuFileReader;
 import grapevine.menus.MenuImport;
 import grapevine.menus.PriceUnit;
-import grapevine.menus.ImportReport;
-import grapevine.menus.FileRejectionReason;
+import grapevine.menus.SkippedRow;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
@@ -29,7 +29,10 @@ import grapevine.ordering.restaurants.RestaurantEdit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Imports a restaurant's menu from a file, and exports it to a file. An import is a single update, so readers see all of it or none of it, and a retry does not apply it twice. */
+/**
+ * Imports a restaurant's menu from a file, and exports it to a file. An import is a single update,
+ * so readers see all of it or none of it, and a retry does not apply it twice.
+ */
 final class MenuFileApi {
   private static final String MENU = "/v1/restaurants/{id}/menu";
 
@@ -149,7 +152,8 @@ final class MenuFileApi {
     RestaurantEdit edit =
         new RestaurantEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
     if (Json.bytes(edit).length > MenuFileReader.BYTES_MAX) {
-      throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE)).refused();
+      throw refusal(FileRejectionReason.TOO_LARGE.name(), whatToDo(FileRejectionReason.TOO_LARGE))
+          .refused();
     }
     ApiRequest request = call.request();
     // The same file means something else with other parameters, so it is another request.
@@ -187,7 +191,8 @@ final class MenuFileApi {
           "A column that you chose is not in the file, or was chosen twice. A dry run lists its columns.";
       case TOO_LARGE -> "The file is too large. Split it, or remove what is not part of the menu.";
       case TOO_MANY_DISHES -> "A menu can have at most " + Bounds.MENU_DISHES + " dishes.";
-      case ENCODING_UNKNOWN -> "The character encoding of this file cannot be read. Save the file as UTF-8.";
+      case ENCODING_UNKNOWN ->
+          "The character encoding of this file cannot be read. Save the file as UTF-8.";
     };
   }
 

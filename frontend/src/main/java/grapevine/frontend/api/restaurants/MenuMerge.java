@@ -3,12 +3,12 @@ package grapevine.frontend.api.restaurants;
 import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
-import grapevine.ordering.restaurants.DishDetails;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.ConfiguredDish;
-import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
+import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.text.TextCleaner;
 import java.text.Normalizer;
@@ -23,7 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Merges the dishes from an imported file into a restaurant's menu. A dish with the same heading and name keeps its id. Headings and dishes that appear in the file are put in the file's order; all others keep their positions. */
+/**
+ * Merges the dishes from an imported file into a restaurant's menu. A dish with the same heading
+ * and name keeps its id. Headings and dishes that appear in the file are put in the file's order;
+ * all others keep their positions.
+ */
 final class MenuMerge {
   private static final String NO_HEADING = "Menu";
 
@@ -63,7 +67,9 @@ final class MenuMerge {
     List<Optional<ConfiguredDish>> found = file.stream().map(merge::find).toList();
     Collection<ConfiguredDish> others = merge.unnamed.values();
     if (!replaces) {
-      others.stream().filter(ConfiguredDish::onMenu).forEach(dish -> merge.spelled(dish.category()));
+      others.stream()
+          .filter(ConfiguredDish::onMenu)
+          .forEach(dish -> merge.spelled(dish.category()));
     }
     List<MenuDish> named = merge.named(file, found);
     Map<String, MenuDish> all = new HashMap<>();
@@ -111,7 +117,8 @@ final class MenuMerge {
   }
 
   private List<MenuDish> named(List<ImportedDish> file, List<Optional<ConfiguredDish>> found) {
-    Slug ids = new Slug(kitchen.dishes().stream().map(ConfiguredDish::id).collect(Collectors.toSet()));
+    Slug ids =
+        new Slug(kitchen.dishes().stream().map(ConfiguredDish::id).collect(Collectors.toSet()));
     boolean hasSizes = file.stream().anyMatch(OptionMerge::hasSizes);
     List<MenuDish> named = new ArrayList<>();
     for (int i = 0; i < file.size(); i++) {
@@ -134,7 +141,8 @@ final class MenuMerge {
   private List<MenuDish> inOrder(List<MenuDish> named, Map<String, MenuDish> all) {
     Map<String, List<ConfiguredDish>> before =
         MenuSorting.byHeading(kitchen.dishes(), ConfiguredDish::category);
-    Map<String, List<MenuDish>> inFile = MenuSorting.byHeading(named, dish -> dish.dish().category());
+    Map<String, List<MenuDish>> inFile =
+        MenuSorting.byHeading(named, dish -> dish.dish().category());
     List<MenuDish> dishes = new ArrayList<>();
     for (String heading : MenuSorting.woven(before.keySet(), inFile.keySet())) {
       List<String> staying =
@@ -169,7 +177,10 @@ final class MenuMerge {
 
   /** What a foreign file cannot say stays as it is. A file of our own says everything. */
   private static DishDetails details(
-      ImportedDish dish, String category, Optional<ConfiguredDish> before, List<Menu.Option> options) {
+      ImportedDish dish,
+      String category,
+      Optional<ConfiguredDish> before,
+      List<Menu.Option> options) {
     boolean isOurs = dish.id() != null;
     Optional<ConfiguredDish> kept = isOurs ? Optional.empty() : before;
     boolean isStated = dish.allergens() != null;
@@ -179,7 +190,9 @@ final class MenuMerge {
         category,
         dish.name(),
         dish.pricePence(),
-        dish.diet().isEmpty() ? kept.map(ConfiguredDish::diet).orElse(List.of()) : sorted(dish.diet()),
+        dish.diet().isEmpty()
+            ? kept.map(ConfiguredDish::diet).orElse(List.of())
+            : sorted(dish.diet()),
         sorted(allergens),
         dish.onMenu(),
         dish.description() == null

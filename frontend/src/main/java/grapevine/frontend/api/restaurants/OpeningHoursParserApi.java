@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/hours/reading}: parses opening hours typed as free text and shows how they would be saved. The page calls this while the user types, so text that cannot be parsed gets a normal response, not an error status. */
+/**
+ * {@code POST /v1/hours/reading}: parses opening hours typed as free text and shows how they would
+ * be saved. The page calls this while the user types, so text that cannot be parsed gets a normal
+ * response, not an error status.
+ */
 record OpeningHoursParserApi(CallHandler calls) {
   void addTo(Router router) {
     router.post("/v1/hours/reading", calls.endpoint(OpeningHoursParserApi::answer));
@@ -23,17 +27,24 @@ record OpeningHoursParserApi(CallHandler calls) {
     }
   }
 
-  /** The result of parsing: either the opening hours or the reason why parsing failed. The other field is null. */
+  /**
+   * The result of parsing: either the opening hours or the reason why parsing failed. The other
+   * field is null.
+   */
   private record ParseResult(Map<String, List<List<String>>> hours, String issue) {}
 
   private static CompletableFuture<Reply> answer(ClusterCall call) {
-    return CompletableFuture.completedFuture(Reply.json(200, read(call.body(ParseRequest.class).line())));
+    return CompletableFuture.completedFuture(
+        Reply.json(200, read(call.body(ParseRequest.class).line())));
   }
 
   private static ParseResult read(String line) {
     try {
       return new ParseResult(
-          new RestaurantSettingsRequest.Hours(line, null, null).onto(OpeningHours.never()).toTemplate(), null);
+          new RestaurantSettingsRequest.Hours(line, null, null)
+              .onto(OpeningHours.never())
+              .toTemplate(),
+          null);
     } catch (RequestRefused refused) {
       return new ParseResult(null, refused.problem().detail());
     }

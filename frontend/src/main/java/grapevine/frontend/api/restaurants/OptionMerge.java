@@ -4,9 +4,9 @@ import grapevine.menus.ImportedChoice;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.ImportedOption;
 import grapevine.ordering.restaurants.ConfiguredDish;
+import grapevine.ordering.restaurants.DishSizes;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
-import grapevine.ordering.restaurants.DishSizes;
 import grapevine.ordering.restaurants.Slug;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +16,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Merges a dish's options from an imported file into its existing options. Options and choices with the same name keep their ids, which baskets and past orders refer to. A file exported by Grapevine replaces every field; other formats leave unchanged the fields that they cannot express. */
+/**
+ * Merges a dish's options from an imported file into its existing options. Options and choices with
+ * the same name keep their ids, which baskets and past orders refer to. A file exported by
+ * Grapevine replaces every field; other formats leave unchanged the fields that they cannot
+ * express.
+ */
 final class OptionMerge {
   private final boolean isOurs;
   private final List<Menu.Option> unnamed;

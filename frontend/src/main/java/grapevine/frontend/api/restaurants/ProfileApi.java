@@ -16,9 +16,9 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -27,7 +27,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Creates restaurants, and shows and edits their public profiles. An account with the role RESTAURANT creates its own restaurant. Operators can create one on somebody's behalf and assign the owner later. */
+/**
+ * Creates restaurants, and shows and edits their public profiles. An account with the role
+ * RESTAURANT creates its own restaurant. Operators can create one on somebody's behalf and assign
+ * the owner later.
+ */
 record ProfileApi(
     CallHandler calls,
     OperatorPermissions operators,
@@ -140,7 +144,8 @@ record ProfileApi(
         .thenCompose(allowed -> found(call, id))
         .thenCompose(
             known ->
-                call.update(body, new RestaurantEdit.SetListed(id, body.listed(), calls.nowMillis())))
+                call.update(
+                    body, new RestaurantEdit.SetListed(id, body.listed(), calls.nowMillis())))
         .thenCompose(
             acknowledged ->
                 affected(call, id).afterListing(new ListedReply(id, body.listed()), body.listed()));

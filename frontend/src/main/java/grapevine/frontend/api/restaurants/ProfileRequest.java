@@ -12,7 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The body of a request that creates a restaurant or edits its profile. Omitted fields keep their value, and an empty string clears a field. A new restaurant needs a name and a location: a postcode, or latitude and longitude. */
+/**
+ * The body of a request that creates a restaurant or edits its profile. Omitted fields keep their
+ * value, and an empty string clears a field. A new restaurant needs a name and a location: a
+ * postcode, or latitude and longitude.
+ */
 public record ProfileRequest(
     String name,
     List<String> cuisines,
@@ -52,7 +56,9 @@ public record ProfileRequest(
     }
     Optional<Postcode> parsed = Postcode.parse(postcode);
     EditRefused.unless(
-        parsed.isPresent(), "/postcode", "This is not a UK postcode. Enter a postcode such as DH1 3LE.");
+        parsed.isPresent(),
+        "/postcode",
+        "This is not a UK postcode. Enter a postcode such as DH1 3LE.");
     return parsed;
   }
 
@@ -122,7 +128,8 @@ public record ProfileRequest(
   }
 
   private static int number(String pointer, int value, int max) {
-    EditRefused.unless(value >= 0 && value <= max, pointer, "This value must be from 0 to " + max + ".");
+    EditRefused.unless(
+        value >= 0 && value <= max, pointer, "This value must be from 0 to " + max + ".");
     return value;
   }
 

@@ -2,11 +2,11 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.frontend.api.AnswerUnwrapper;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.AnswerUnwrapper;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ApiRequest;
@@ -24,9 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/restaurants}: searches for restaurants near a postcode, and returns one restaurant or its menu. "Open now" is evaluated with this front end's clock. */
+/**
+ * {@code /v1/restaurants}: searches for restaurants near a postcode, and returns one restaurant or
+ * its menu. "Open now" is evaluated with this front end's clock.
+ */
 record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
-  private static final AnswerUnwrapper PAGE = new AnswerUnwrapper(RestaurantQuery.FoundRestaurants.class);
+  private static final AnswerUnwrapper PAGE =
+      new AnswerUnwrapper(RestaurantQuery.FoundRestaurants.class);
   private static final AnswerUnwrapper MENU = new AnswerUnwrapper(RestaurantQuery.FoundMenu.class);
 
   void addTo(Router router) {

@@ -13,9 +13,9 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
-import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.text.WeeklyHoursParser;
@@ -25,7 +25,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Lets a restaurant's staff and operators manage its dishes, opening hours, pause and delivery terms. The first query of each request also checks the caller's permissions. Each {@code PUT} replaces one setting, so the idempotency key is optional. The response shows the setting after the change. */
+/**
+ * Lets a restaurant's staff and operators manage its dishes, opening hours, pause and delivery
+ * terms. The first query of each request also checks the caller's permissions. Each {@code PUT}
+ * replaces one setting, so the idempotency key is optional. The response shows the setting after
+ * the change.
+ */
 record RestaurantSettingsApi(CallHandler calls) {
   private static final String ITEMS = "/v1/restaurants/{id}/menu/items";
   private static final String ITEM = ITEMS + "/{itemId}";
@@ -43,10 +48,13 @@ record RestaurantSettingsApi(CallHandler calls) {
         .put("/v1/restaurants/{id}/pause", calls.repeatableWrite(this::setPause))
         .get("/v1/restaurants/{id}/terms", request -> shown(request, RestaurantSettingsApi::terms))
         .put("/v1/restaurants/{id}/terms", calls.repeatableWrite(this::setTerms))
-        .get("/v1/restaurants/{id}/listed", request -> shown(request, RestaurantSettingsApi::listed));
+        .get(
+            "/v1/restaurants/{id}/listed",
+            request -> shown(request, RestaurantSettingsApi::listed));
   }
 
-  private CompletableFuture<Reply> shown(ApiRequest request, Function<RestaurantConfiguration, Object> part) {
+  private CompletableFuture<Reply> shown(
+      ApiRequest request, Function<RestaurantConfiguration, Object> part) {
     String restaurantId = PathIds.restaurant(request);
     return calls.answer(
         request,
@@ -66,7 +74,8 @@ record RestaurantSettingsApi(CallHandler calls) {
                 throw ProblemCode.MENU_FULL.refused();
               }
               DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
-              RestaurantEdit edit = new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
+              RestaurantEdit edit =
+                  new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
               return make(call, body, edit);
             })
         .thenApply(
@@ -109,7 +118,8 @@ record RestaurantSettingsApi(CallHandler calls) {
             Permission.MANAGE,
             RestaurantSettingsRequest.Hours.class,
             (body, kitchen) ->
-                new RestaurantEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
+                new RestaurantEdit.SetHours(
+                    kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
         .thenCompose(
             kitchen -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
   }
@@ -184,11 +194,13 @@ record RestaurantSettingsApi(CallHandler calls) {
     return kitchen(call, restaurantId)
         .thenCompose(
             kitchen ->
-                CallerPermissions.require(call, needed, restaurantId).thenApply(allowed -> kitchen));
+                CallerPermissions.require(call, needed, restaurantId)
+                    .thenApply(allowed -> kitchen));
   }
 
   /** Makes the edit and returns the new settings, which may include somebody else's edit. */
-  private CompletableFuture<RestaurantConfiguration> make(ClusterCall call, Object body, RestaurantEdit edit) {
+  private CompletableFuture<RestaurantConfiguration> make(
+      ClusterCall call, Object body, RestaurantEdit edit) {
     return call.update(body, edit)
         .thenCompose(
             acknowledged ->

@@ -56,7 +56,9 @@ public final class RestaurantSettingsRequest {
       unless(
           special.size() <= Bounds.SPECIAL_DATES,
           DATES,
-          "There can be at most " + Bounds.SPECIAL_DATES + " dates with special hours. Remove the dates that have passed.");
+          "There can be at most "
+              + Bounds.SPECIAL_DATES
+              + " dates with special hours. Remove the dates that have passed.");
       int last = lastOrdersMinutes == null ? lastOrders(now) : lastOrdersMinutes;
       unless(
           last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
@@ -93,7 +95,10 @@ public final class RestaurantSettingsRequest {
             "A day can have at most " + Bounds.SPANS_A_DAY + " opening periods.");
       }
       Optional<String> overlap = parsed.overlappingDay();
-      unless(overlap.isEmpty(), HOURS, "Two opening periods overlap on " + overlap.orElse("no day") + ".");
+      unless(
+          overlap.isEmpty(),
+          HOURS,
+          "Two opening periods overlap on " + overlap.orElse("no day") + ".");
       return parsed;
     }
 
@@ -116,7 +121,9 @@ public final class RestaurantSettingsRequest {
       unless(
           sent instanceof List<?> list && list.size() <= Bounds.SPANS_A_DAY,
           pointer,
-          "A day's hours must be a list of at most " + Bounds.SPANS_A_DAY + " opening periods, or a string.");
+          "A day's hours must be a list of at most "
+              + Bounds.SPANS_A_DAY
+              + " opening periods, or a string.");
       List<List<String>> spans = new ArrayList<>();
       for (Object span : (List<?>) sent) {
         String pointerOfSpan = pointer + "/" + spans.size();
@@ -158,7 +165,10 @@ public final class RestaurantSettingsRequest {
     }
     if (until.equals(TOMORROW)) {
       Optional<Long> opening = hours.openingTomorrow(nowMillis);
-      unless(opening.isPresent(), "/until", "The restaurant has no upcoming opening time. Set the opening hours first.");
+      unless(
+          opening.isPresent(),
+          "/until",
+          "The restaurant has no upcoming opening time. Set the opening hours first.");
       return opening.get();
     }
     long millis;
@@ -192,7 +202,8 @@ public final class RestaurantSettingsRequest {
       for (int i = 0; i < zones.size(); i++) {
         Zone zone = zones.get(i);
         String pointer = "/zones/" + i;
-        unless(zone != null, pointer, "A delivery zone needs fromMetres, a fee and a minimum order.");
+        unless(
+            zone != null, pointer, "A delivery zone needs fromMetres, a fee and a minimum order.");
         EditRefused.pence(pointer + "/extraFeePence", zone.extraFeePence());
         EditRefused.pence(pointer + "/minimumOrderPence", zone.minimumOrderPence());
         int before = i == 0 ? 0 : zones.get(i - 1).fromMetres();

@@ -9,16 +9,19 @@ import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.MenuSorting;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Shows and edits a restaurant's VAT settings. An edit is a causal update, so it works even when most replica managers are unreachable. */
+/**
+ * Shows and edits a restaurant's VAT settings. An edit is a causal update, so it works even when
+ * most replica managers are unreachable.
+ */
 record VatApi(CallHandler calls) {
   private static final String VAT = "/v1/restaurants/{id}/vat";
 

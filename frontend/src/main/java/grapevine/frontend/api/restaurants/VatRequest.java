@@ -1,9 +1,9 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.ConfiguredDish;
 import grapevine.ordering.restaurants.MenuSorting;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.text.VatNumberParser;
 import java.util.Collection;
@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The body of a request that edits VAT settings. Omitted fields keep their value, and an empty string clears a field.
+ * The body of a request that edits VAT settings. Omitted fields keep their value, and an empty
+ * string clears a field.
  *
  * @param rates applied in order, so that a later rate can override an earlier one
  */

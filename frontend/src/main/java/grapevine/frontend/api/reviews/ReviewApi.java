@@ -29,7 +29,10 @@ import grapevine.ordering.reviews.WriteReview;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Handles customers' reviews and restaurants' replies. An order has at most one review and one reply, and a new one replaces the old, so the idempotency key is optional. */
+/**
+ * Handles customers' reviews and restaurants' replies. An order has at most one review and one
+ * reply, and a new one replaces the old, so the idempotency key is optional.
+ */
 public record ReviewApi(CallHandler calls) {
   public void addTo(Router router) {
     router
@@ -46,7 +49,10 @@ public record ReviewApi(CallHandler calls) {
     }
   }
 
-  /** A restaurant's reply to a review. The field is required; null or a blank text removes the reply. */
+  /**
+   * A restaurant's reply to a review. The field is required; null or a blank text removes the
+   * reply.
+   */
   record AnswerRequest(@JsonProperty(required = true) String text) {
     AnswerRequest {
       text =

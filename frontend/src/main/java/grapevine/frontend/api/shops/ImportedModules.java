@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Lists the JavaScript modules that a script imports, directly or indirectly, so that a page can preload them in parallel. Otherwise the browser needs a round trip for each level of imports. */
+/**
+ * Lists the JavaScript modules that a script imports, directly or indirectly, so that a page can
+ * preload them in parallel. Otherwise the browser needs a round trip for each level of imports.
+ */
 final class ImportedModules {
   private static final Pattern IMPORT =
       Pattern.compile("^import [^;]*?'(\\.[^']+)';", Pattern.MULTILINE);

@@ -9,7 +9,10 @@ import grapevine.ordering.shops.SetShopSlug;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.concurrent.CompletableFuture;
 
-/** Gives a shop its first web address, when the restaurant is created or else when its shop is first requested. This needs a majority; without one, the shop keeps its derived address. */
+/**
+ * Gives a shop its first web address, when the restaurant is created or else when its shop is first
+ * requested. This needs a majority; without one, the shop keeps its derived address.
+ */
 public final class InitialShopAddress {
   private InitialShopAddress() {}
 

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.shops;
 
-import grapevine.ordering.Money;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Money;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The data for the template web/restaurants/menu.html, which renders a shop's menu on the server. Missing values are null. The script customer-shop.js builds the same text in the browser, and {@code MenuFiltersTest} compares the two.
+ * The data for the template web/restaurants/menu.html, which renders a shop's menu on the server.
+ * Missing values are null. The script customer-shop.js builds the same text in the browser, and
+ * {@code MenuFiltersTest} compares the two.
  *
  * @param reach the closing time and the delivery area
  * @param closed the notice shown while the restaurant is closed
@@ -74,7 +76,8 @@ record MenuView(
         Picture.of(content.shop().cover()),
         Picture.of(content.shop().logo()),
         terms(restaurant, Boolean.FALSE.equals(content.found().feeByDistance())),
-        stated(PageFormats.dotted(until(content), content.profile().map(MenuView::area).orElse(""))),
+        stated(
+            PageFormats.dotted(until(content), content.profile().map(MenuView::area).orElse(""))),
         restaurant.openNow() ? null : closed(restaurant.opensAt(), content.nowMillis()),
         content.menu().demo(),
         unstated(content.menu()),

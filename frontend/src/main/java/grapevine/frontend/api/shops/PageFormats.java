@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats numbers, times and names for server-rendered pages, exactly as format.js and opening.js do in the browser. */
+/**
+ * Formats numbers, times and names for server-rendered pages, exactly as format.js and opening.js
+ * do in the browser.
+ */
 final class PageFormats {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
 

@@ -14,7 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** Serves a shop's link as a QR code, in SVG so that it prints sharply at any size. The shop's address is not looked up, because an owner may request the code for a new address before every replica manager knows that address. */
+/**
+ * Serves a shop's link as a QR code, in SVG so that it prints sharply at any size. The shop's
+ * address is not looked up, because an owner may request the code for a new address before every
+ * replica manager knows that address.
+ */
 public record QrCodeApi(CallHandler calls) {
   /** The white border that ISO 18004 demands, in modules. */
   private static final int QUIET_ZONE = 4;

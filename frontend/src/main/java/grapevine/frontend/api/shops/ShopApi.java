@@ -30,7 +30,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The HTTP endpoints that read and change a restaurant's online shop and the photos of its dishes. Only changing the shop's web address needs a majority. */
+/**
+ * The HTTP endpoints that read and change a restaurant's online shop and the photos of its dishes.
+ * Only changing the shop's web address needs a majority.
+ */
 public record ShopApi(CallHandler calls, PhotoStore photos) {
   private static final String SHOP = "/v1/restaurants/{id}/shop";
   private static final String PHOTO = "/v1/restaurants/{id}/menu/items/{itemId}/photo";
@@ -101,13 +104,17 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
         .thenApply(seen -> reply(call, seen.answer()));
   }
 
-  /** The shop's appearance is saved last, so that nothing has changed if a photo or the address is refused. */
+  /**
+   * The shop's appearance is saved last, so that nothing has changed if a photo or the address is
+   * refused.
+   */
   private CompletableFuture<?> change(ClusterCall call, ShopEdit body, Shop now) {
     Optional<SetShopBranding> look = body.newLook(now, call.nowMillis());
     Optional<String> address = body.newAddress(now);
     CompletableFuture<Void> moved =
         requireUploaded("/logo", look.map(SetShopBranding::logo), now.logo())
-            .thenCompose(known -> requireUploaded("/cover", look.map(SetShopBranding::cover), now.cover()))
+            .thenCompose(
+                known -> requireUploaded("/cover", look.map(SetShopBranding::cover), now.cover()))
             .thenCompose(
                 known ->
                     address

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A request to change a shop, as the user typed it. A null field leaves the value unchanged, and an empty string removes it. */
+/**
+ * A request to change a shop, as the user typed it. A null field leaves the value unchanged, and an
+ * empty string removes it.
+ */
 record ShopEdit(String address, String colour, String logo, String cover) {
   private static final Pattern COLOUR = Pattern.compile("#? ?([0-9a-f]{3}|[0-9a-f]{6})");
   private static final Pattern LINK = Pattern.compile("^.*/r/|[/#?]+$", Pattern.CASE_INSENSITIVE);

@@ -11,7 +11,11 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/** Describes a shop for search engines, as schema.org JSON-LD. Schema.org has no terms for allergens or for the number of choices, so they are written as {@code additionalProperty} and {@code eligibleQuantity}, which {@link ShopPageReader} reads. */
+/**
+ * Describes a shop for search engines, as schema.org JSON-LD. Schema.org has no terms for allergens
+ * or for the number of choices, so they are written as {@code additionalProperty} and {@code
+ * eligibleQuantity}, which {@link ShopPageReader} reads.
+ */
 final class ShopJsonLd {
   private static final String SCHEMA = "https://schema.org";
 

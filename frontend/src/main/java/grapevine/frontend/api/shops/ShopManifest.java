@@ -13,19 +13,25 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import grapevine.ordering.shops.Shop;
-import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.shops.ShopSlug;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves a shop's web app manifest, so that customers can add the shop to their home screen with its own name, colour and logo. */
+/**
+ * Serves a shop's web app manifest, so that customers can add the shop to their home screen with
+ * its own name, colour and logo.
+ */
 record ShopManifest(CallHandler calls) {
   private static final String PATH = "/manifests/";
 
-  /** The manifest and icon links in a page's HTML head. An iPhone reads its icon from there, and does not accept SVG. */
+  /**
+   * The manifest and icon links in a page's HTML head. An iPhone reads its icon from there, and
+   * does not accept SVG.
+   */
   record Links(String manifest, String icon) {
     static final Links PLAIN =
         new Links("/assets/app/customer.webmanifest", "/assets/app/customer-192.png");

@@ -10,14 +10,16 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.shops.Shop;
-import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.text.TextCleaner;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves the customer's HTML page: a shop at {@code /r/ADDRESS}, and the home page at {@code /}. */
+/**
+ * Serves the customer's HTML page: a shop at {@code /r/ADDRESS}, and the home page at {@code /}.
+ */
 public final class ShopPages {
   /** The start page works without the cluster, so it does not wait long for it. */
   private static final Duration HOME_PATIENCE = Duration.ofSeconds(2);

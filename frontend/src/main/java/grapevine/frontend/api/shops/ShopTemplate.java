@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Renders the customer's page from the Mustache template web/index.html. The template escapes all text, and loads its partials from the same folder. Thread-safe. */
+/**
+ * Renders the customer's page from the Mustache template web/index.html. The template escapes all
+ * text, and loads its partials from the same folder. Thread-safe.
+ */
 final class ShopTemplate {
   /** Roughly: a page, its compressed form, and the content that it was made from. */
   private static final int BYTES_MAX = 24 << 20;
@@ -25,7 +28,10 @@ final class ShopTemplate {
       WebFile.html(page.execute(new Model(ShopManifest.Links.PLAIN, null, null, null)));
   private final Cache<String, Made> made = Caches.ofWeight(BYTES_MAX, it -> 3 * it.file.length());
 
-  /** The values that the page template reads. On a page without a shop, all but {@code app} are null. */
+  /**
+   * The values that the page template reads. On a page without a shop, all but {@code app} are
+   * null.
+   */
   private record Model(ShopManifest.Links app, ShopHead head, MenuView menu, String searchData) {
     @SuppressWarnings("UnusedMethod") // The template calls it.
     List<String> modules() {

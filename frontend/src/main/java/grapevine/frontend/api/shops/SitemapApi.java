@@ -7,8 +7,8 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.shops.ShopSlug;
 import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.shops.ShopSlug;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Serves the sitemap, which lists the shops for search engines, and robots.txt, which lists the paths that they should not crawl. */
+/**
+ * Serves the sitemap, which lists the shops for search engines, and robots.txt, which lists the
+ * paths that they should not crawl.
+ */
 public record SitemapApi(CallHandler calls) {
   private static final String SITEMAP = "/sitemap.xml";
   private static final int PAGES_MAX = 50_000;
@@ -37,7 +40,9 @@ public record SitemapApi(CallHandler calls) {
     router.getPage("/robots.txt", this::robots).get(SITEMAP, this::sitemap, "page");
   }
 
-  /** Works without the cluster, because search engines stop crawling a site whose robots.txt fails. */
+  /**
+   * Works without the cluster, because search engines stop crawling a site whose robots.txt fails.
+   */
   private CompletableFuture<Reply> robots(ApiRequest request) {
     return ShopApi.origin(calls.forPage(request))
         .thenApply(origin -> RULES + "\nSitemap: " + origin + SITEMAP + "\n")

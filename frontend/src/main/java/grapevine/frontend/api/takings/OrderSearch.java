@@ -8,7 +8,10 @@ import grapevine.ordering.text.SearchTerm;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds orders by the details that a customer may give on the phone: order number, name, phone number or dish. */
+/**
+ * Finds orders by the details that a customer may give on the phone: order number, name, phone
+ * number or dish.
+ */
 final class OrderSearch implements Predicate<Order> {
   private final Optional<String> number;
   private final SearchTerm text;

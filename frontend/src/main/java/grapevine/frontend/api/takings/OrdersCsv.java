@@ -1,8 +1,8 @@
 package grapevine.frontend.api.takings;
 
 import grapevine.menus.CsvFile;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes a restaurant's orders as a CSV file, one line per order. Other programs parse the file, so new columns must be added at the end. */
+/**
+ * Writes a restaurant's orders as a CSV file, one line per order. Other programs parse the file, so
+ * new columns must be added at the end.
+ */
 final class OrdersCsv {
   private static final List<String> HEADINGS =
       List.of(
@@ -96,7 +99,12 @@ final class OrdersCsv {
   /** The order's line in the cash book, so that the columns add up to that of the takings. */
   private static void addMoney(Order order, List<String> cells) {
     CashReport money = CashReport.of(order);
-    for (ReportedPaymentMethod way : List.of(ReportedPaymentMethod.CASH, ReportedPaymentMethod.CARD_AT_DOOR, ReportedPaymentMethod.AT_DOOR, ReportedPaymentMethod.ONLINE)) {
+    for (ReportedPaymentMethod way :
+        List.of(
+            ReportedPaymentMethod.CASH,
+            ReportedPaymentMethod.CARD_AT_DOOR,
+            ReportedPaymentMethod.AT_DOOR,
+            ReportedPaymentMethod.ONLINE)) {
       cells.add(pounds(money.pence(way)));
     }
     for (long pence :

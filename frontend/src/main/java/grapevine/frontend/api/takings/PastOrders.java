@@ -1,14 +1,14 @@
 package grapevine.frontend.api.takings;
 
-import grapevine.ordering.state.CursorCodec;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.QueryParameters;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.BusinessDay;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +77,8 @@ record PastOrders(ClusterCall call, String restaurantId) {
    */
   CompletableFuture<Void> read(String cursor, Reader reader) {
     OrderQuery.ListKitchenOrders query =
-        new OrderQuery.ListKitchenOrders(restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);
+        new OrderQuery.ListKitchenOrders(
+            restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);
     return call.ask(query)
         .thenCompose(
             seen -> {

@@ -11,12 +11,12 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
-import grapevine.ordering.BusinessDay;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.Takings;
@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The reporting endpoints: searching and exporting past orders, sales totals (takings), and receipts. */
+/**
+ * The reporting endpoints: searching and exporting past orders, sales totals (takings), and
+ * receipts.
+ */
 public record TakingsApi(CallHandler calls) {
   static final int DAYS_MAX = 366;
 

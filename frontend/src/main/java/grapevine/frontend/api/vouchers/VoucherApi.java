@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Issues, lists and ends discount vouchers. Operators manage the vouchers that are valid at all restaurants, and each restaurant manages its own. */
+/**
+ * Issues, lists and ends discount vouchers. Operators manage the vouchers that are valid at all
+ * restaurants, and each restaurant manages its own.
+ */
 public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
   private static final String OWN = "/v1/restaurants/{id}/vouchers";
 
@@ -41,7 +44,10 @@ public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
         .get(OWN, calls.endpoint(this::own), "limit", "cursor");
   }
 
-  /** The body of a request that issues a voucher. It is also the response, in which the code is normalised. */
+  /**
+   * The body of a request that issues a voucher. It is also the response, in which the code is
+   * normalised.
+   */
   record VoucherRequest(
       String code,
       long discountPence,
@@ -50,7 +56,8 @@ public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
     VoucherRequest {
       code = new IssueVoucher(VoucherCodeParser.clean(code), discountPence, limit).code();
       if (limitPerCustomer != null && (limitPerCustomer < 1 || limitPerCustomer > limit)) {
-        throw new InvalidFieldException("limitPerCustomer", "limitPerCustomer must be from 1 to limit");
+        throw new InvalidFieldException(
+            "limitPerCustomer", "limitPerCustomer must be from 1 to limit");
       }
     }
 
@@ -172,7 +179,8 @@ public record VoucherApi(CallHandler calls, OperatorPermissions operators) {
    * level 6, two such codes that are issued in the same moment can both succeed; then each is found
    * by its exact spelling.
    */
-  private static void requireFree(String code, Optional<QueryResult<GetVoucher.FoundVoucher>> known) {
+  private static void requireFree(
+      String code, Optional<QueryResult<GetVoucher.FoundVoucher>> known) {
     boolean isTaken =
         known.isPresent()
             && (known.get().answer().builtIn() || !known.get().answer().code().equals(code));

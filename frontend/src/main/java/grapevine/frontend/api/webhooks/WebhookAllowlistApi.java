@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/address-exceptions}: the allowlist of destinations that webhooks may call even though they are not public HTTPS addresses. */
+/**
+ * {@code /v1/address-exceptions}: the allowlist of destinations that webhooks may call even though
+ * they are not public HTTPS addresses.
+ */
 record WebhookAllowlistApi(CallHandler calls, OperatorPermissions operators) {
   private static final String PATH = "/v1/address-exceptions";
 

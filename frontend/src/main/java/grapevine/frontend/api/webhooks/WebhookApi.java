@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.InvalidFieldException;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.OutboundUrlValidator;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.OutboundUrlValidator;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -33,7 +33,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** {@code /v1/webhooks}: manages webhooks. An owner can register them for their restaurant, and an operator for any one restaurant or for all. */
+/**
+ * {@code /v1/webhooks}: manages webhooks. An owner can register them for their restaurant, and an
+ * operator for any one restaurant or for all.
+ */
 public record WebhookApi(CallHandler calls, OperatorPermissions operators, WebhookSecrets secrets) {
   private static final String ONE = "/v1/webhooks/{id}";
   private static final Pattern ID = Pattern.compile("[a-z]{2,3}_[a-z2-7]{26}");
@@ -59,7 +62,8 @@ public record WebhookApi(CallHandler calls, OperatorPermissions operators, Webho
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       url = Bounds.required("url", url, Webhook.URL_CHARS_MAX).strip();
       if (types != null && types.isEmpty()) {
-        throw new InvalidFieldException("types", "types must list at least one event type; leave it out to receive all types");
+        throw new InvalidFieldException(
+            "types", "types must list at least one event type; leave it out to receive all types");
       }
       types =
           Bounds.list("types", types, EventType.values().length).stream()

@@ -13,21 +13,21 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.mail.HashedRecipient;
 import grapevine.ordering.mail.CheckMailRateLimit;
 import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.mail.HashedRecipient;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
-import grapevine.ordering.mail.MailSender.Status;
 import grapevine.ordering.mail.MailSender.Outcome;
+import grapevine.ordering.mail.MailSender.Status;
+import grapevine.ordering.notifications.DeferringPerformer;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.notifications.DeferringPerformer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,10 @@ class MailApiTest {
     outbox =
         frontEnd
             .cluster()
-            .outbox(Map.of(Task.Kind.MAIL, new DeferringPerformer(new MailPerformer(sender, KEYS, false))));
+            .outbox(
+                Map.of(
+                    Task.Kind.MAIL,
+                    new DeferringPerformer(new MailPerformer(sender, KEYS, false))));
     done(settings("{'publicUrl':'https://shop.example','mailFrom':' Orders@Shop.example'}"));
   }
 
@@ -191,7 +194,9 @@ class MailApiTest {
     done(confirm(link(ann, ANN), null));
     for (int i = 1; i < 200; i++) {
       HashedRecipient to = new HashedRecipient("g" + i, KEYS.hashes(i + "@example.org"), "n" + i);
-      frontEnd.cluster().force(new CheckMailRateLimit("t", "o" + i, "PLACED", to, frontEnd.nowMillis()));
+      frontEnd
+          .cluster()
+          .force(new CheckMailRateLimit("t", "o" + i, "PLACED", to, frontEnd.nowMillis()));
     }
 
     assertThat(done(ask(Person.guest(frontEnd), "bob@example.org")).at("/keptBack/cause").asText())
@@ -333,7 +338,8 @@ class MailApiTest {
     assertThat(next().subject()).endsWith("was refused");
     concurrently(order, OrderCommandKind.PREPARE);
 
-    assertThat(next().text()).contains("goes ahead after all", "had already started", "at the door");
+    assertThat(next().text())
+        .contains("goes ahead after all", "had already started", "at the door");
   }
 
   @Test
@@ -508,7 +514,9 @@ class MailApiTest {
   private String placedByAnn() {
     Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
     done(ann.put(EMAIL, body(ANN)));
-    frontEnd.cluster().force(new ConfirmEmailAddress("ann", KEYS.hashes(ANN), frontEnd.nowMillis()));
+    frontEnd
+        .cluster()
+        .force(new ConfirmEmailAddress("ann", KEYS.hashes(ANN), frontEnd.nowMillis()));
     String order = takeaway.place(ann);
     next();
     return order;

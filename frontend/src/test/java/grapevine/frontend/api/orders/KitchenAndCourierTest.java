@@ -136,7 +136,8 @@ class KitchenAndCourierTest {
     HttpAnswer refused = command(owner, "ready", "");
     assertThat(refused.refusal()).isEqualTo("409 ILLEGAL_MOVE");
     assertThat(refused.text("detail"))
-        .isEqualTo("It is too early for this step. The order is PLACED, and has to be PREPARING first.");
+        .isEqualTo(
+            "It is too early for this step. The order is PLACED, and has to be PREPARING first.");
   }
 
   @Test

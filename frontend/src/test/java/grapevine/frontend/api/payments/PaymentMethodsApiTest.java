@@ -54,7 +54,8 @@ class PaymentMethodsApiTest {
     String path = takeaway.path() + "/payments";
     String online = takeaway.order(",'paymentMethod':'ONLINE'");
     assertThat(done(ann.get(takeaway.path())).has("paymentMethods")).isFalse();
-    assertThat(ann.post("/v1/orders", online).text("detail")).contains("has not set its payment methods");
+    assertThat(ann.post("/v1/orders", online).text("detail"))
+        .contains("has not set its payment methods");
     assertThat(done(ann.post("/v1/orders", takeaway.order(""))).has("payment")).isFalse();
 
     assertThat(done(owner.put(path, ALL)).path("whyNotOnline").asText()).contains("switched off");

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ReturnBehindProxyTest {
   @RegisterExtension
   final RunningFrontEnd frontEnd =
-      new RunningFrontEnd(new AccessSettings(Optional.empty(), List.of(AddressRange.parse("127.0.0.1"))));
+      new RunningFrontEnd(
+          new AccessSettings(Optional.empty(), List.of(AddressRange.parse("127.0.0.1"))));
 
   @Test
   void without_a_public_address_the_customer_returns_to_that_of_the_trusted_proxy()

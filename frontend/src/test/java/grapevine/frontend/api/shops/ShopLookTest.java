@@ -106,7 +106,9 @@ class ShopLookTest {
       frontEnd
           .cluster()
           .make(
-              i < 400 ? new SetShopBranding(id, null, hash, null, 0) : new SetDishPhoto(id, "d", hash, 0));
+              i < 400
+                  ? new SetShopBranding(id, null, hash, null, 0)
+                  : new SetDishPhoto(id, "d", hash, 0));
     }
 
     assertThat(usedPhotos()).containsExactlyElementsOf(all);

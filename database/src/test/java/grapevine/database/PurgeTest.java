@@ -425,7 +425,7 @@ class PurgeTest {
       assertThatThrownBy(() -> mine.finish(mine.database.purge(bytes -> false)))
           .cause()
           .isInstanceOf(DiskFullException.class)
-          .hasMessageMatching(".* needs \\d+ MiB of free disk space .*");
+          .hasMessageMatching(".* needs \\d+ MiB of free disk space: .*");
 
       place(mine, 2 * RECENT_MAX);
       mine.purge();

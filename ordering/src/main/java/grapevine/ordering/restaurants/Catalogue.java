@@ -257,8 +257,7 @@ public final class Catalogue implements BuiltInPostcodes, BuiltInVouchers {
   }
 
   private static <T> T resource(String name, Class<T> type) {
-    try (InputStream stream =
-        Catalogue.class.getResourceAsStream("/grapevine/ordering/catalogue/" + name)) {
+    try (InputStream stream = Catalogue.class.getResourceAsStream(name)) {
       if (stream == null) {
         throw new IllegalStateException(name + " is missing from the jar; build it again");
       }

@@ -2,6 +2,7 @@ package grapevine.ordering.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
@@ -96,14 +97,14 @@ class PersonalKindsTest {
 
   @Test
   void every_kind_of_fact_is_known_to_be_personal_or_not() throws IOException {
-    Set<String> kinds = new TreeSet<>();
+    Set<String> kinds = new TreeSet<>(Set.of(ForcedFacts.CLAIM));
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         KEY.matcher(Files.readString(file)).results().forEach(key -> kinds.add(key.group(1)));
       }
     }
 
-    assertThat(kinds).contains("claim").isSubsetOf(words(PERSONAL_FACTS, OTHER_FACTS, THREADS));
+    assertThat(kinds).contains("account").isSubsetOf(words(PERSONAL_FACTS, OTHER_FACTS, THREADS));
   }
 
   private static List<String> words(String... texts) {

@@ -57,12 +57,12 @@ class WeeklyHoursParserTest {
           Mon-Thu 5pm-10pm, Fri till 11pm | When does Fri open?
           daily 5pm-10pm, Sun 12-2 | Sun is named twice
           Fri 5pm-11pm, daily 5pm-10pm | Fri is named twice
-          5pm-10pm | On which days
-          closed Mon, Tue, Wed 5pm-10pm | On which days
-          Mon-Fri 12-2; 5pm-10pm | On which days
+          5pm-10pm | Some hours have no days
+          closed Mon, Tue, Wed 5pm-10pm | Some hours have no days
+          Mon-Fri 12-2; 5pm-10pm | Some hours have no days
           Mon 12-2, Tue | The hours are missing
           5-11 closed tues | Before or after noon? Write 05:00-11:00 or 17:00-23:00.
-          5pm-10pm daily except Sun 12-9 | On which days
+          5pm-10pm daily except Sun 12-9 | Some hours have no days
           Mon 5pm-late | Cannot read "late". Write it like
           Mon 12-2, not in August | Cannot read "not". Write it like
           wensday 5pm-10pm | Cannot read "wensday".

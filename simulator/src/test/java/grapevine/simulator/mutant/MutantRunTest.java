@@ -114,10 +114,10 @@ class MutantRunTest {
   void a_nested_class_that_the_mutant_removed_is_not_loaded_from_the_original() {
     TreeMap<String, byte[]> compiled =
         new TreeMap<>(COMPILER.compile(Mutant.named("cut-short-gossip-advances")));
-    assertThat(compiled).containsKey("grapevine.protocol.UpdateLog$Run");
-    compiled.remove("grapevine.protocol.UpdateLog$Run");
+    assertThat(compiled).containsKey("grapevine.protocol.UpdateLog$OriginRecords");
+    compiled.remove("grapevine.protocol.UpdateLog$OriginRecords");
     ClassLoader loader = new MutantClassLoader(compiled, MutantRun.class.getClassLoader());
-    assertThatThrownBy(() -> loader.loadClass("grapevine.protocol.UpdateLog$Run"))
+    assertThatThrownBy(() -> loader.loadClass("grapevine.protocol.UpdateLog$OriginRecords"))
         .isInstanceOf(ClassNotFoundException.class);
   }
 

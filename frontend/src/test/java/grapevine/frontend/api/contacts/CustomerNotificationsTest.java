@@ -226,7 +226,7 @@ class CustomerNotificationsTest {
     assertThat(listeners.heard()).containsExactly("ann@ PLACED");
 
     assertThatThrownBy(() -> frontEnd.cluster().force(ofOther.operation()))
-        .hasMessageContaining("Overtaken");
+        .hasMessageContaining("Superseded");
     assertThat(listeners.heard()).isEmpty();
   }
 
@@ -252,7 +252,7 @@ class CustomerNotificationsTest {
             save.actions(),
             save.findings());
 
-    assertThatThrownBy(() -> frontEnd.cluster().force(older)).hasMessageContaining("Overtaken");
+    assertThatThrownBy(() -> frontEnd.cluster().force(older)).hasMessageContaining("Superseded");
     frontEnd.cluster().force(save);
     assertThat(listeners.listed(IndexKeys.ofUnannounced())).isEmpty();
   }

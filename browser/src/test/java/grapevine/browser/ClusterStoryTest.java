@@ -8,6 +8,7 @@ import grapevine.simulator.gallery.Gallery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,12 @@ class ClusterStoryTest {
 
   private int pages;
   private boolean isKilled;
+
+  /** Maven builds the front end without the gallery, to which the tour links. */
+  @BeforeAll
+  static void putGalleryOnClassPath() throws IOException {
+    Gallery.main(new String[] {"../docs/protocol.md", "target/test-classes/web/gallery"});
+  }
 
   @BeforeEach
   void awaitHealthyCluster() {
@@ -184,9 +191,7 @@ class ClusterStoryTest {
   }
 
   @Test
-  void a_page_of_the_gallery_plays_its_scenarios() throws IOException {
-    // Maven builds the front end without the gallery, so this test puts it on the class path.
-    Gallery.main(new String[] {"../docs/protocol.md", "target/test-classes/web/gallery"});
+  void a_page_of_the_gallery_plays_its_scenarios() {
     try (Browser browser = open("/gallery/r7.html")) {
       browser.await(".diagram .message");
       long first = place(browser);

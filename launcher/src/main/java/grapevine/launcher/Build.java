@@ -182,25 +182,32 @@ public final class Build {
 
   /**
    * Plays the simulator's scenarios to generate the pages that the front end serves at /gallery. To
-   * save time, javac gets only the generator's source file, and finds the other classes that it
-   * needs.
+   * save time, javac gets only the generator and the service providers, and finds the other classes
+   * that they need.
    */
   private boolean buildGallery() throws IOException, InterruptedException {
     Path classes = emptied(root.resolve("target/gallery-classes"));
     StringJoiner classPath = new StringJoiner(File.pathSeparator).add(classes.toString());
     libraries(SIMULATOR).forEach(jar -> classPath.add(jar.toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", sourceOf(SIMULATOR, GALLERY_MAIN)));
     for (String module : modules(SIMULATOR)) {
-      classPath.add(root.resolve(module + "/src/main/java").toString());
-      classPath.add(root.resolve(module + "/src/main/resources").toString());
+      Path resources = root.resolve(module + "/src/main/resources");
+      classPath.add(root.resolve(module + "/src/main/java").toString()).add(resources.toString());
+      for (Path service : files(resources.resolve("META-INF/services"))) {
+        Files.readAllLines(service).forEach(provider -> arguments.add(sourceOf(module, provider)));
+      }
     }
     Path pages = emptied(root.resolve(GALLERY));
-    Path source =
-        root.resolve(SIMULATOR + "/src/main/java/" + GALLERY_MAIN.replace('.', '/') + ".java");
     boolean isBuilt =
-        javac(classes, classPath.toString(), List.of("-proc:none", source.toString()))
-            && runGallery(classPath.toString(), pages);
+        javac(classes, classPath.toString(), arguments) && runGallery(classPath.toString(), pages);
     Files.writeString(root.resolve(GALLERY_LOG), output.toString());
     return isBuilt;
+  }
+
+  private String sourceOf(String module, String className) {
+    return root.resolve(module + "/src/main/java/" + className.replace('.', '/') + ".java")
+        .toString();
   }
 
   private boolean runGallery(String classPath, Path pages)

@@ -129,6 +129,21 @@ class BuildTest {
   }
 
   @Test
+  void the_generator_of_the_gallery_finds_classes_that_only_a_service_file_names()
+      throws Exception {
+    writeOld("simulator/src/main/resources/META-INF/services/java.lang.Runnable", "app.Job\n");
+    writeOld(
+        "simulator/src/main/java/app/Job.java",
+        "package app; public class Job implements Runnable { public void run() {} }");
+    String generator =
+        """
+        java.util.ServiceLoader.load(Runnable.class).findFirst().orElseThrow();
+        Files.writeString(Path.of(arguments[1], "r1.html"), "");
+        """;
+    assertThat(frontEndJarWith(generator)).contains("web/gallery/r1.html");
+  }
+
+  @Test
   void the_front_end_is_built_even_if_the_gallery_fails() throws Exception {
     writeOld("target/gallery/r1.html", "from an earlier build");
     assertThat(frontEndJarWith("throw new IllegalStateException(\"a scenario failed\");"))

@@ -200,7 +200,7 @@ public record Receipt(
       notes.add(
           vat.deliveryPercent() == null
               ? "No rate is stated for the delivery fee."
-              : "The delivery fee is taxed at " + vat.deliveryPercent() + "%.");
+              : "The delivery fee bears " + vat.deliveryPercent() + "%.");
     }
     if (order.serviceFeePence() + order.tipPence() > 0) {
       notes.add("No rate is stated for service fees and tips.");
@@ -209,7 +209,7 @@ public record Receipt(
     CashReport money = CashReport.of(order);
     long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
     if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
-      notes.add("VAT is calculated on the total before refunds. This is not a credit note.");
+      notes.add("The VAT is that of the total before refunds. This is not a credit note.");
     }
   }
 }

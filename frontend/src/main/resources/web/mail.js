@@ -69,7 +69,7 @@ function confirmView({argument: secret}, isOfAccount) {
   const press = button('Confirm my address', () => trying(said, async () => {
     if (form.reportValidity()) {
       await post('/v1/mail-links/confirm', {secret, ...(password && {password: password.input.value})});
-      fill(form, notice('good', h('p', {}, 'Your address is confirmed.')), h('p', {}, h('a', {href: '/', class: 'button'}, 'Order food')));
+      fill(form, notice('good', h('p', {}, 'Your email address is confirmed.')), h('p', {}, h('a', {href: '/', class: 'button'}, 'Order food')));
     }
   }), {class: 'main', id: 'confirm'});
   const form = h('form', {onsubmit: submitted(() => press.click())},

@@ -127,7 +127,7 @@ class MailPageTest {
     browser.type("#password", Workers.PASSWORD);
     Workers.look(browser, "the confirmation of an address");
     browser.click("#confirm");
-    browser.awaitText("main", "Your address is confirmed.");
+    browser.awaitText("main", "Your email address is confirmed.");
 
     browser.visit(home + "/#/account");
     browser.click("[data-do=forgotten]");

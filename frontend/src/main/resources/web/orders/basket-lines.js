@@ -70,5 +70,5 @@ export function lineList(basket, changed, withNotes = false) {
     h('span', {class: 'tune'}, amount(line, index, changed), withNotes && noteOf(line, index)))));
 }
 
-const noteOf = (line, index) => h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'Add a note, e.g. no onions',
+const noteOf = (line, index) => h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'Add a note',
   'aria-label': `Note for ${dishName(line)}`, onchange: event => setNote(index, event.target.value.trim())});

@@ -42,7 +42,7 @@ export async function orderView({argument: id, query, leaving, again}) {
   const basket = h('div');
   // Created once, so that it stays open while the order changes.
   const events = h('ul');
-  const history = h('details', {}, h('summary', {}, 'Order history'), events);
+  const history = h('details', {}, h('summary', {}, 'Timeline'), events);
   const actions = h('div');
   const push = customerPush();
   const review = h('div');

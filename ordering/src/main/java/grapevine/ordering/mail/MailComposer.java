@@ -76,7 +76,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailKeys key
               List.of(
                   "Somebody asked to reset the password of your account \"%s\" at %s."
                       .formatted(to.accountName(), site),
-                  "Choose one here. The link works once, for an hour:\n"
+                  "Choose a new password here. The link works once, for an hour:\n"
                       + settings.publicUrl()
                       + "/join#"
                       + keys.resetSecret(action.task().id()),

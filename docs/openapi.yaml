@@ -6444,6 +6444,7 @@ components:
         toCollectPence: {$ref: '#/components/schemas/Pence',
           description: 'The amount that the customer pays at the door; for a completed order, the amount that was collected there. 0 if the order
             awaits online payment, or ended without being completed'}
+        breakdown: {$ref: '#/components/schemas/PriceBreakdown', description: Couriers do not see it. Most orders from before feature level 7 have none}
         paid: {type: boolean, description: 'Whether the customer has paid in full, either online or, for a completed order, at the door'}
         unpaidPence: {type: integer, minimum: 1,
           description: 'Present if the food was handed over as paid, but the card hold was released or the payment refunded'}
@@ -6523,6 +6524,31 @@ components:
               cardPence: {type: integer}
               notStatedPence: {type: integer}
     VatPercent: {type: integer, enum: [20, 5, 0], description: The VAT rate. Absent if the restaurant has not set one}
+    PriceBreakdown:
+      type: object
+      additionalProperties: false
+      description: The total, divided into lines. All amounts include tax. A later change of the menu or of a rate does not change an order.
+      required: [currency]
+      properties:
+        currency: {type: string, description: 'The ISO 4217 code, such as GBP'}
+        lines:
+          type: array
+          description: 'The amounts, less the discounts, add up to the total. May be absent if nothing has a rate and the discount is not for the
+            delivery fee. Tax is rounded once for each rate, and then shared among the lines of that rate'
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, amountPence, discountPence, taxPence]
+            properties:
+              kind: {enum: [DISH, OPTION, DELIVERY_FEE, SERVICE_FEE, TIP],
+                description: 'A DISH includes its options, apart from those with a rate of their own. A TIP is outside tax'}
+              line: {type: integer, minimum: 0, description: 'For a dish or an option: its index in the `lines` of the quote or order'}
+              name: {type: string, description: The option's name}
+              amountPence: {$ref: '#/components/schemas/Pence', description: 'For the whole quantity, before the discount'}
+              discountPence: {$ref: '#/components/schemas/Pence', description: "The line's share of the discount, by selling price"}
+              rate: {$ref: '#/components/schemas/VatPercent'}
+              taxPence: {$ref: '#/components/schemas/Pence'}
+              followsFood: {const: true, description: "Present if a fee is split between the food's rates, by selling price"}
     VatRequest:
       type: object
       additionalProperties: false

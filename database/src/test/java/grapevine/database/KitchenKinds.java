@@ -3,6 +3,7 @@ package grapevine.database;
 import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
@@ -99,7 +100,7 @@ final class KitchenKinds {
                     some.text(),
                     null,
                     null,
-                    Map.of(some.pick(Universe.DISHES), some.pick(Vat.PERCENTS))),
+                    Map.of(some.pick(Universe.DISHES), TaxRate.ofPercent(some.pick(List.of(20, 5, 0))))),
                 some.millis()));
     all.put(
         SetFavourite.class,

@@ -200,6 +200,7 @@ class AnswerJsonTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -180,11 +180,11 @@ record QueryDispatcher(
       return new Settings.FoundSettings(facts.settings());
     }
     if (query instanceof GetReceipt asked) {
-      return new ReceiptReader(committed, orders, restaurants, catalogue.catalogue()).answer(asked);
+      return new ReceiptReader(committed, orders, restaurants).answer(asked);
     }
     if (query instanceof MailQuery<?> asked) {
       return new MailReader(
-              facts, new ReceiptReader(committed, orders, restaurants, catalogue.catalogue()))
+              facts, new ReceiptReader(committed, orders, restaurants))
           .answer(asked);
     }
     GetTakings get = (GetTakings) query;

@@ -39,8 +39,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         new ReceiptReader(
             state,
             OrderQueryHandler.once(facts),
-            new RestaurantReader(state.uncached(), new RestaurantCaches(), catalogue),
-            catalogue));
+            new RestaurantReader(state.uncached(), new RestaurantCaches(), catalogue)));
   }
 
   public Answer answer(MailQuery<?> query) throws CommittedState.Outdated {

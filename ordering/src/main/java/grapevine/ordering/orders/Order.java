@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
  * @param handedOver true if the restaurant has chosen the courier; else null, and not written
  * @param payment null, and then not written, if all that is known is that it is paid at the door
  * @param erased true if its personal data is erased; else null, and not written
+ * @param compactBreakdown as in {@link PlaceOrder#compactBreakdown}; use {@link #breakdown}
  */
 public record Order(
     String id,
@@ -70,7 +72,12 @@ public record Order(
         Boolean handedOver,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         OrderPayment payment,
-    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean erased) {
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean erased,
+    @JsonView(FeatureLevel.Seventh.class)
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @JsonProperty("breakdown")
+        PriceBreakdown compactBreakdown)
+    implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
 
@@ -154,7 +161,13 @@ public record Order(
         privacy.drivers() == DriverPolicy.PUBLIC ? null : privacy.drivers(),
         null,
         OrderPayment.of(facts, paying, status),
-        ErasedValues.CUSTOMER.equals(facts.customerId()) ? true : null);
+        ErasedValues.CUSTOMER.equals(facts.customerId()) ? true : null,
+        facts.compactBreakdown());
+  }
+
+  /** The lines of the order's total as it is now, with their discounts and taxes. */
+  public PriceBreakdown breakdown() {
+    return PriceBreakdown.expanded(compactBreakdown, this);
   }
 
   /** The same order with new values of {@code settled} and {@code durability}. */
@@ -227,6 +240,11 @@ public record Order(
     copy.totalPence =
         Money.sum(subtotal, copy.deliveryFeePence, copy.serviceFeePence, copy.tipPence)
             - copy.discountPence;
+    if (compactBreakdown != null && !compactBreakdown.lines().isEmpty()) {
+      AppliedRates rates = AppliedRates.of(compactBreakdown, lines);
+      copy.compactBreakdown =
+          PriceBreakdownCalculator.calculate(compactBreakdown.currency(), copy.order(), rates);
+    }
     return copy.order();
   }
 
@@ -421,6 +439,7 @@ public record Order(
     String doorNote = Order.this.doorNote;
     Boolean handedOver = Order.this.handedOver;
     OrderPayment payment = Order.this.payment;
+    PriceBreakdown compactBreakdown = Order.this.compactBreakdown;
 
     Order order() {
       return new Order(
@@ -452,7 +471,8 @@ public record Order(
           drivers,
           handedOver,
           payment,
-          erased);
+          erased,
+          compactBreakdown);
     }
   }
 }

@@ -13,6 +13,7 @@ import grapevine.ordering.GeoPoint;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
+import grapevine.ordering.Money;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
@@ -66,7 +67,7 @@ public record PlaceOrder(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
     @JsonInclude(JsonInclude.Include.NON_NULL) OrderBillingTerms billing,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
-    implements ForcedOperation {
+    implements ForcedOperation, Prices {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
 
@@ -109,6 +110,14 @@ public record PlaceOrder(
         billing.returnUrl(),
         placedAtMillis + CheckoutParameters.PAY_MILLIS_MAX,
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis());
+  }
+
+  /** The compact breakdown; null for an order below level 7 whose amounts say everything. */
+  PriceBreakdown compactBreakdown() {
+    AppliedRates rates = AppliedRates.ofOlderOrder(this);
+    return rates.equals(AppliedRates.NONE)
+        ? null
+        : PriceBreakdownCalculator.calculate(Money.CURRENCY, this, rates).compact();
   }
 
   public OrderPrivacySettings privacyOrNone() {

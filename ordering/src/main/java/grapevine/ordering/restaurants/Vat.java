@@ -2,6 +2,7 @@ package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.LastWriteRegisters;
@@ -28,8 +29,8 @@ public record Vat(
     String number,
     String name,
     String address,
-    Integer deliveryPercent,
-    Map<String, Integer> percents) {
+    TaxRate deliveryPercent,
+    Map<String, TaxRate> percents) {
   public static final Vat NONE = new Vat(null, null, null, null, Map.of());
 
   /** The rates of UK law. Front ends accept no others. */
@@ -64,7 +65,7 @@ public record Vat(
     if (number == null) {
       return null;
     }
-    Map<String, Integer> ordered = new TreeMap<>();
+    Map<String, TaxRate> ordered = new TreeMap<>();
     itemIds.stream().filter(percents::containsKey).forEach(id -> ordered.put(id, percents.get(id)));
     return new Vat(
         number,

@@ -1,12 +1,14 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.VatShare;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,28 +72,24 @@ public record Receipt(
       List<String> choices,
       int quantity,
       long linePence,
-      Integer vatPercent) {}
+      TaxRate vatPercent) {}
 
   public record Paid(ReportedPaymentMethod way, long pence) {}
 
-  /**
-   * @param vat as the order has kept it; {@link Vat#NONE} if it has none
-   * @param isFreeDelivery whether the discount is for the delivery fee
-   */
-  static Receipt of(Order order, Seller seller, Vat vat, boolean isFreeDelivery) {
-    List<Line> lines = lines(order, vat);
-    List<VatShare> shares =
-        seller.vatNumber == null ? List.of() : VatShare.of(order, vat, isFreeDelivery);
+  static Receipt of(Order order, Seller seller) {
+    PriceBreakdown breakdown = order.breakdown();
+    List<Line> lines = lines(order, breakdown);
+    List<VatShare> shares = seller.vatNumber == null ? List.of() : VatShare.of(breakdown);
     List<OrderPayment.Refunded> refunds = refunds(order);
     Optional<String> noReceipt = whyNoReceipt(order);
-    Optional<String> noInvoice = whyNoInvoice(order, seller, lines);
+    Optional<String> noInvoice = whyNoInvoice(order, seller, lines, breakdown);
     List<String> notes = new ArrayList<>();
     noReceipt.or(() -> noInvoice).ifPresent(notes::add);
     if (order.overpaidPence() > 0) {
       notes.add("The order was corrected after it was paid. The difference is not refunded yet.");
     }
     if (seller.vatNumber != null) {
-      explainVat(order, vat, isFreeDelivery, notes);
+      explainVat(order, breakdown, notes);
     }
     return new Receipt(
         noReceipt.isPresent()
@@ -116,19 +114,25 @@ public record Receipt(
         notes);
   }
 
-  private static List<Line> lines(Order order, Vat vat) {
-    return order.lines().stream()
-        .filter(line -> line.quantity() > 0)
-        .map(
-            line ->
-                new Line(
-                    line.name(),
-                    line.heading(),
-                    line.choices(),
-                    line.quantity(),
-                    line.linePence(),
-                    vat.percents().get(line.itemId())))
-        .toList();
+  private static List<Line> lines(Order order, PriceBreakdown breakdown) {
+    List<Line> lines = new ArrayList<>();
+    for (PriceBreakdown.Line dish : ofKind(breakdown, PriceBreakdown.Kind.DISH)) {
+      QuotedLine line = order.lines().get(dish.line());
+      lines.add(
+          new Line(
+              line.name(),
+              line.heading(),
+              line.choices(),
+              line.quantity(),
+              line.linePence(),
+              dish.rate()));
+    }
+    return lines;
+  }
+
+  private static List<PriceBreakdown.Line> ofKind(
+      PriceBreakdown breakdown, PriceBreakdown.Kind kind) {
+    return breakdown.lines().stream().filter(line -> line.kind() == kind).toList();
   }
 
   private static List<OrderPayment.Refunded> refunds(Order order) {
@@ -170,7 +174,7 @@ public record Receipt(
         : Optional.empty();
   }
 
-  private static Optional<String> whyNoInvoice(Order order, Seller seller, List<Line> lines) {
+  private static Optional<String> whyNoInvoice(Order order, Seller seller, List<Line> lines, PriceBreakdown breakdown) {
     if (seller.vatNumber == null) {
       return Optional.of("This is not a VAT invoice. The restaurant has stated no VAT number.");
     }
@@ -183,26 +187,33 @@ public record Receipt(
     if (seller.address == null) {
       return Optional.of("This is not a VAT invoice: the seller's address is missing." + ask);
     }
-    return lines.stream().anyMatch(line -> line.vatPercent == null)
-        ? Optional.of("This is not a VAT invoice: some dishes have no stated rate." + ask)
+    if (lines.stream().anyMatch(line -> line.vatPercent == null)) {
+      return Optional.of("This is not a VAT invoice: some dishes have no stated rate." + ask);
+    }
+    return breakdown.unratedPence() > 0
+        ? Optional.of("This is not a VAT invoice: a fee has no stated rate." + ask)
         : Optional.empty();
   }
 
-  private static void explainVat(Order order, Vat vat, boolean isFreeDelivery, List<String> notes) {
+  private static void explainVat(Order order, PriceBreakdown breakdown, List<String> notes) {
     notes.add("Prices include VAT at the rates that the restaurant has stated.");
     if (order.discountPence() > 0) {
       notes.add(
-          isFreeDelivery
+          breakdown.hasFreeDelivery()
               ? "The discount is taken off the delivery fee."
               : "The discount is divided between the rates in proportion to the dishes' prices.");
     }
-    if (order.deliveryFeePence() > 0) {
-      notes.add(
-          vat.deliveryPercent() == null
-              ? "No rate is stated for the delivery fee."
-              : "The delivery fee bears " + vat.deliveryPercent() + "%.");
+    List<PriceBreakdown.Line> delivery = ofKind(breakdown, PriceBreakdown.Kind.DELIVERY_FEE);
+    if (!delivery.isEmpty()) {
+      notes.add(explainFee("delivery fee", delivery.get(0)));
     }
-    if (order.serviceFeePence() + order.tipPence() > 0) {
+    List<PriceBreakdown.Line> service = ofKind(breakdown, PriceBreakdown.Kind.SERVICE_FEE);
+    if (service.stream().anyMatch(line -> line.rate() != null)) {
+      notes.add(explainFee("service fee", service.get(0)));
+      if (order.tipPence() > 0) {
+        notes.add("A tip is outside the scope of VAT.");
+      }
+    } else if (order.serviceFeePence() + order.tipPence() > 0) {
       notes.add("No rate is stated for service fees and tips.");
     }
     // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
@@ -211,5 +222,15 @@ public record Receipt(
     if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
       notes.add("The VAT is that of the total before refunds. This is not a credit note.");
     }
+  }
+
+  /** The first line of a fee has its highest rate, and no rate only if no part has one. */
+  private static String explainFee(String fee, PriceBreakdown.Line first) {
+    if (first.rate() == null) {
+      return "No rate is stated for the " + fee + ".";
+    }
+    return first.followsFood() == null
+        ? "The " + fee + " bears " + first.rate() + "."
+        : "The " + fee + " bears the rates of the dishes, in proportion to their prices.";
   }
 }

@@ -7,19 +7,16 @@ import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.vouchers.BuiltInVoucherTerms;
 import java.util.Optional;
 
 /** Reads the data for an order's receipt from one committed state. */
 public record ReceiptReader(
     CommittedState committed,
     OrderQueryHandler orders,
-    RestaurantReader kitchens,
-    BuiltInCatalogue catalogue) {
+    RestaurantReader kitchens) {
 
   public Answer answer(GetReceipt get) throws CommittedState.Outdated {
     Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());
@@ -41,12 +38,7 @@ public record ReceiptReader(
             .flatMap(row -> row.as(PlaceOrder.class))
             .orElseThrow();
     Vat vat = Optional.ofNullable(placed.billing()).map(OrderBillingTerms::vat).orElse(Vat.NONE);
-    boolean isFreeDelivery =
-        Optional.ofNullable(placed.voucher())
-            .flatMap(catalogue::voucher)
-            .filter(BuiltInVoucherTerms::freesDelivery)
-            .isPresent();
-    return Receipt.of(order, seller(order, vat), vat, isFreeDelivery);
+    return Receipt.of(order, seller(order, vat));
   }
 
   /** An order without VAT has kept no address, so it gets today's. */

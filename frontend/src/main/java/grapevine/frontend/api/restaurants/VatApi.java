@@ -8,6 +8,7 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
@@ -40,11 +41,11 @@ record VatApi(ClusterEndpointWrapper calls) {
       String name,
       String address,
       String profileAddress,
-      Integer deliveryPercent,
+      TaxRate deliveryPercent,
       List<Dish> dishes) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Dish(String id, String category, String name, Integer percent) {}
+  private record Dish(String id, String category, String name, TaxRate percent) {}
 
   private record VatSettings(RestaurantConfiguration kitchen, Vat vat) {
     Reply reply() {

@@ -1,6 +1,7 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.ordering.Bounds;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
@@ -46,20 +47,21 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
   Vat onto(Vat now, RestaurantConfiguration kitchen) {
     Set<String> ids = new HashSet<>();
     kitchen.dishes().forEach(dish -> ids.add(dish.id()));
-    Map<String, Integer> percents = new TreeMap<>(now.percents());
+    Map<String, TaxRate> percents = new TreeMap<>(now.percents());
     percents.keySet().retainAll(ids);
     Map<String, List<StaffDishView>> headings =
         MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category);
-    Integer delivery = now.deliveryPercent();
+    TaxRate delivery = now.deliveryPercent();
     for (int i = 0; i < rates.size(); i++) {
       Rate rate = rates.get(i);
       String pointer = "/rates/" + i;
       check(rate, pointer);
+      TaxRate stated = rate.percent == null ? null : TaxRate.ofPercent(rate.percent);
       if (rate.of == Target.DELIVERY) {
-        delivery = rate.percent;
+        delivery = stated;
       } else {
         for (String id : dishes(rate, headings, ids, pointer + "/which")) {
-          percents.compute(id, (any, before) -> rate.percent);
+          percents.compute(id, (any, before) -> stated);
         }
       }
     }

@@ -1,11 +1,9 @@
-package grapevine.ordering.takings;
+package grapevine.ordering.orders;
 
+import static grapevine.ordering.TaxRate.ofPercent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.orders.Order;
-import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +13,14 @@ import org.junit.jupiter.api.Test;
 class VatShareTest {
   private static final long DELIVERY_PENCE = 240;
   private static final Vat VAT =
-      new Vat("GB123456789", "Oak", "1 Elvet", 20, Map.of("d0", 20, "d1", 5, "d2", 0));
+      new Vat("GB123456789", "Oak", "1 Elvet", ofPercent(20), Map.of("d0", ofPercent(20), "d1", ofPercent(5), "d2", ofPercent(0)));
 
   @Test
   void the_shares_give_the_total_whatever_the_discount() {
     for (long discount = 0; discount <= 333 + 101 + 7 + 1; discount++) {
-      Order order = order(discount, 333, 101, 7, 1);
+      Order order = order(null, discount, 333, 101, 7, 1);
 
-      List<VatShare> shares = VatShare.of(order, VAT, false);
+      List<VatShare> shares = VatShare.of(order.breakdown());
 
       assertThat(shares.stream().mapToLong(VatShare::grossPence).sum())
           .as("%d off", discount)
@@ -32,12 +30,12 @@ class VatShareTest {
 
   @Test
   void free_delivery_leaves_the_dishes_as_they_are() {
-    assertThat(VatShare.of(order(DELIVERY_PENCE, 600, 210), VAT, true))
-        .containsExactly(new VatShare(20, 600, 100L), new VatShare(5, 210, 10L));
+    assertThat(VatShare.of(order("freedel", DELIVERY_PENCE, 600, 210).breakdown()))
+        .containsExactly(new VatShare(ofPercent(20), 600, 100L), new VatShare(ofPercent(5), 210, 10L));
   }
 
   /** One of each dish, from d0 on. */
-  private static Order order(long discountPence, long... prices) {
+  private static Order order(String voucher, long discountPence, long... prices) {
     List<QuotedLine> lines = new ArrayList<>();
     long subtotal = 0;
     for (long pence : prices) {
@@ -62,6 +60,7 @@ class VatShareTest {
             0,
             0,
             total,
+            voucher,
             null,
             null,
             null,
@@ -70,8 +69,7 @@ class VatShareTest {
             null,
             null,
             null,
-            null,
-            null,
+            new OrderBillingTerms(null, null, null, VAT),
             null),
         1);
   }

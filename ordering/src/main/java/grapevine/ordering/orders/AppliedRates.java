@@ -1,0 +1,81 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.orders.PriceBreakdown.Kind;
+import grapevine.ordering.orders.PriceBreakdown.Line;
+import grapevine.ordering.restaurants.Vat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a {@link PriceBreakdown} depends on, apart from the {@link Prices}.
+ *
+ * @param dishes the rates by the index of the order line; a dish without a stated rate is missing
+ * @param delivery null if no rate is stated for the delivery fee
+ * @param service the same for the service fee
+ * @param feesFollowFood whether a fee without a rate is split between the food's rates
+ * @param isFreeDelivery whether the discount is for the delivery fee, and not for the food
+ */
+record AppliedRates(
+    Map<Integer, TaxRate> dishes,
+    List<Option> options,
+    TaxRate delivery,
+    TaxRate service,
+    boolean feesFollowFood,
+    boolean isFreeDelivery) {
+  static final AppliedRates NONE = new AppliedRates(Map.of(), List.of(), null, null, false, false);
+
+  /** The only voucher for free delivery that levels 1 to 6 had. Their orders kept only its code. */
+  private static final String FREE_DELIVERY_CODE = "FREEDEL";
+
+  /** A chosen option with a rate of its own, and what it adds to the price of one portion. */
+  record Option(int line, String name, long unitPence, TaxRate rate) {}
+
+  /** The rates of an order that was placed below level 7. Its fees never follow the food. */
+  static AppliedRates ofOlderOrder(PlaceOrder order) {
+    Vat vat = order.billing() == null ? null : order.billing().vat();
+    boolean isFreeDelivery =
+        order.voucher() != null
+            && order.voucher().strip().equalsIgnoreCase(FREE_DELIVERY_CODE)
+            && order.discountPence() == order.deliveryFeePence();
+    if (vat == null && !isFreeDelivery) {
+      return NONE;
+    }
+    Map<Integer, TaxRate> dishes = new HashMap<>();
+    for (int i = 0; vat != null && i < order.lines().size(); i++) {
+      TaxRate rate = vat.percents().get(order.lines().get(i).itemId());
+      if (rate != null) {
+        dishes.put(i, rate);
+      }
+    }
+    TaxRate delivery = vat == null ? null : vat.deliveryPercent();
+    return new AppliedRates(dishes, List.of(), delivery, null, false, isFreeDelivery);
+  }
+
+  /** The rates from which a breakdown was calculated for these order lines. */
+  static AppliedRates of(PriceBreakdown breakdown, List<QuotedLine> ordered) {
+    Map<Integer, TaxRate> dishes = new HashMap<>();
+    List<Option> options = new ArrayList<>();
+    TaxRate delivery = null;
+    TaxRate service = null;
+    boolean feesFollowFood = false;
+    for (Line line : breakdown.lines()) {
+      if (line.followsFood() != null) {
+        feesFollowFood = true;
+      } else if (line.kind() == Kind.DISH && line.rate() != null) {
+        dishes.put(line.line(), line.rate());
+      } else if (line.kind() == Kind.OPTION) {
+        long unitPence = line.amountPence() / ordered.get(line.line()).quantity();
+        options.add(new Option(line.line(), line.name(), unitPence, line.rate()));
+      } else if (line.kind() == Kind.DELIVERY_FEE) {
+        delivery = line.rate();
+      } else if (line.kind() == Kind.SERVICE_FEE) {
+        service = line.rate();
+      }
+    }
+    return new AppliedRates(
+        dishes, options, delivery, service, feesFollowFood, breakdown.hasFreeDelivery());
+  }
+}

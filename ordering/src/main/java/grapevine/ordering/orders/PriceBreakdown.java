@@ -1,0 +1,136 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Money;
+import grapevine.ordering.TaxRate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Every penny of an order's total, each on a line with its share of the discount, its tax rate and
+ * its tax. {@link PriceBreakdownCalculator} makes all breakdowns. Prices include tax.
+ *
+ * @param currency the ISO 4217 code
+ * @param lines empty in the short form, which {@link #compact} explains
+ */
+public record PriceBreakdown(
+    String currency, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Line> lines) {
+
+  public PriceBreakdown {
+    lines = lines == null ? List.of() : List.copyOf(lines);
+  }
+
+  public enum Kind {
+    /** A dish with those of its options that have no rate of their own. */
+    DISH,
+    /** An option with a rate of its own. */
+    OPTION,
+    DELIVERY_FEE,
+    SERVICE_FEE,
+    /** A tip is outside tax, which is not the same as having no stated rate. */
+    TIP
+  }
+
+  /**
+   * A part of the total that has one rate.
+   *
+   * @param line the index in the order's lines; null for fees and the tip
+   * @param name the option's name; null for other kinds
+   * @param amountPence for the whole quantity, before the discount
+   * @param rate null if no rate is stated, and for the tip
+   * @param followsFood true for a fee that is split between the food's rates; else null
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Line(
+      Kind kind,
+      Integer line,
+      String name,
+      long amountPence,
+      long discountPence,
+      TaxRate rate,
+      long taxPence,
+      Boolean followsFood) {
+
+    /** What the customer pays for this line. */
+    public long grossPence() {
+      return amountPence - discountPence;
+    }
+
+    @JsonIgnore
+    public boolean isFood() {
+      return kind == Kind.DISH || kind == Kind.OPTION;
+    }
+  }
+
+  /** The sum of the lines that have one rate, after the discount. */
+  public record RateTotal(TaxRate rate, long grossPence, long taxPence) {
+    public long netPence() {
+      return grossPence - taxPence;
+    }
+  }
+
+  /** The totals of the stated rates, the highest rate first, without those that are zero. */
+  public List<RateTotal> byRate() {
+    Map<TaxRate, RateTotal> totals = new TreeMap<>(Comparator.reverseOrder());
+    for (Line line : lines) {
+      if (line.rate != null && line.grossPence() != 0) {
+        totals.merge(
+            line.rate,
+            new RateTotal(line.rate, line.grossPence(), line.taxPence),
+            (a, b) -> new RateTotal(a.rate, a.grossPence + b.grossPence, a.taxPence + b.taxPence));
+      }
+    }
+    return List.copyOf(totals.values());
+  }
+
+  /** What is paid for food and fees that have no stated rate. */
+  public long unratedPence() {
+    return lines.stream()
+        .filter(line -> line.rate == null && line.kind != Kind.TIP)
+        .mapToLong(Line::grossPence)
+        .sum();
+  }
+
+  /** What is paid outside tax: the tip. */
+  public long outsideTaxPence() {
+    return lines.stream().filter(line -> line.kind == Kind.TIP).mapToLong(Line::grossPence).sum();
+  }
+
+  public long taxPence() {
+    return lines.stream().mapToLong(Line::taxPence).sum();
+  }
+
+  public long totalPence() {
+    return lines.stream().mapToLong(Line::grossPence).sum();
+  }
+
+  public boolean hasRates() {
+    return lines.stream().anyMatch(line -> line.rate != null);
+  }
+
+  /** Whether the discount is for the delivery fee, and not for the food. */
+  public boolean hasFreeDelivery() {
+    return lines.stream().anyMatch(line -> line.kind == Kind.DELIVERY_FEE && line.discountPence > 0)
+        && lines.stream().noneMatch(line -> line.isFood() && line.discountPence > 0);
+  }
+
+  /**
+   * The form that is stored and sent. Without rates and free delivery, the lines follow from the
+   * order's amounts alone, so only the currency is kept.
+   */
+  PriceBreakdown compact() {
+    return hasRates() || hasFreeDelivery() ? this : new PriceBreakdown(currency, List.of());
+  }
+
+  /** The breakdown with all its lines, given its compact form, or null for an order without one. */
+  static PriceBreakdown expanded(PriceBreakdown compact, Prices prices) {
+    if (compact != null && !compact.lines.isEmpty()) {
+      return compact;
+    }
+    String currency = compact == null ? Money.CURRENCY : compact.currency;
+    return PriceBreakdownCalculator.calculate(currency, prices, AppliedRates.NONE);
+  }
+}

@@ -1,0 +1,156 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Money;
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.orders.PriceBreakdown.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+
+/**
+ * The pure function that divides an order's total into lines. Orders below level 7 and shortened
+ * orders are calculated whenever they are read, so a change of the rounding would change receipts
+ * that were already issued.
+ */
+final class PriceBreakdownCalculator {
+  private static final Comparator<TaxRate> HIGHEST_FIRST =
+      Comparator.nullsLast(Comparator.reverseOrder());
+
+  private PriceBreakdownCalculator() {}
+
+  static PriceBreakdown calculate(String currency, Prices prices, AppliedRates rates) {
+    List<Draft> food = food(prices.lines(), rates);
+    List<Draft> delivery =
+        fee(Kind.DELIVERY_FEE, prices.deliveryFeePence(), rates.delivery(), rates, food);
+    long offFood = rates.isFreeDelivery() ? 0 : Math.min(prices.discountPence(), amount(food));
+    discount(food, offFood);
+    discount(delivery, Math.min(prices.discountPence() - offFood, amount(delivery)));
+
+    List<Draft> all = new ArrayList<>(food);
+    all.addAll(delivery);
+    all.addAll(fee(Kind.SERVICE_FEE, prices.serviceFeePence(), rates.service(), rates, food));
+    if (prices.tipPence() > 0) {
+      all.add(new Draft(Kind.TIP, null, null, prices.tipPence(), null));
+    }
+    byRate(all).forEach(PriceBreakdownCalculator::tax);
+    return new PriceBreakdown(currency, all.stream().map(Draft::toLine).toList());
+  }
+
+  private static List<Draft> food(List<QuotedLine> lines, AppliedRates rates) {
+    List<Draft> food = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      QuotedLine line = lines.get(i);
+      if (line.quantity() == 0) {
+        continue;
+      }
+      Draft dish = new Draft(Kind.DISH, i, null, line.linePence(), rates.dishes().get(i));
+      food.add(dish);
+      for (AppliedRates.Option option : rates.options()) {
+        if (option.line() == i) {
+          long pence = Money.times(option.unitPence(), line.quantity());
+          dish.amountPence -= pence;
+          food.add(new Draft(Kind.OPTION, i, option.name(), pence, option.rate()));
+        }
+      }
+    }
+    return food;
+  }
+
+  /** A fee that follows the food gets one line for each of the food's rates, by selling price. */
+  private static List<Draft> fee(
+      Kind kind, long pence, TaxRate ownRate, AppliedRates rates, List<Draft> food) {
+    if (pence == 0) {
+      return List.of();
+    }
+    if (ownRate != null || !rates.feesFollowFood() || amount(food) == 0) {
+      return List.of(new Draft(kind, null, null, pence, ownRate));
+    }
+    List<List<Draft>> groups = byRate(food);
+    long[] shares = split(pence, groups, PriceBreakdownCalculator::amount);
+    List<Draft> parts = new ArrayList<>();
+    for (int i = 0; i < shares.length; i++) {
+      if (shares[i] > 0) {
+        Draft part = new Draft(kind, null, null, shares[i], groups.get(i).get(0).rate);
+        part.followsFood = true;
+        parts.add(part);
+      }
+    }
+    return parts;
+  }
+
+  /** The rates get their shares first, so that the tax does not depend on the order of the lines. */
+  private static void discount(List<Draft> lines, long pence) {
+    if (pence == 0) {
+      return;
+    }
+    List<List<Draft>> groups = byRate(lines);
+    long[] ofGroups = split(pence, groups, PriceBreakdownCalculator::amount);
+    for (int g = 0; g < ofGroups.length; g++) {
+      List<Draft> group = groups.get(g);
+      long[] shares = split(ofGroups[g], group, line -> line.amountPence);
+      for (int i = 0; i < shares.length; i++) {
+        group.get(i).discountPence = shares[i];
+      }
+    }
+  }
+
+  /** Tax is rounded once for each rate, and then shared among the lines of that rate. */
+  private static void tax(List<Draft> group) {
+    TaxRate rate = group.get(0).rate;
+    if (rate == null) {
+      return;
+    }
+    long taxPence = rate.taxIn(group.stream().mapToLong(Draft::grossPence).sum());
+    long[] shares = split(taxPence, group, Draft::grossPence);
+    for (int i = 0; i < shares.length; i++) {
+      group.get(i).taxPence = shares[i];
+    }
+  }
+
+  private static List<List<Draft>> byRate(List<Draft> lines) {
+    Map<TaxRate, List<Draft>> groups = new TreeMap<>(HIGHEST_FIRST);
+    lines.forEach(line -> groups.computeIfAbsent(line.rate, any -> new ArrayList<>()).add(line));
+    return List.copyOf(groups.values());
+  }
+
+  private static <T> long[] split(long pence, List<T> parts, ToLongFunction<T> weight) {
+    return Money.split(pence, parts.stream().mapToLong(weight).toArray());
+  }
+
+  private static long amount(Collection<Draft> lines) {
+    return lines.stream().mapToLong(line -> line.amountPence).sum();
+  }
+
+  /** A line whose shares are still being calculated. */
+  private static final class Draft {
+    final Kind kind;
+    final Integer line;
+    final String name;
+    final TaxRate rate;
+    long amountPence;
+    long discountPence;
+    long taxPence;
+    Boolean followsFood;
+
+    Draft(Kind kind, Integer line, String name, long amountPence, TaxRate rate) {
+      this.kind = kind;
+      this.line = line;
+      this.name = name;
+      this.amountPence = amountPence;
+      this.rate = rate;
+    }
+
+    long grossPence() {
+      return amountPence - discountPence;
+    }
+
+    PriceBreakdown.Line toLine() {
+      return new PriceBreakdown.Line(
+          kind, line, name, amountPence, discountPence, rate, taxPence, followsFood);
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package grapevine.ordering.orders;
+
+import java.util.List;
+
+/** The amounts that a quote and an order have in common. All amounts include tax. */
+public interface Prices {
+  List<QuotedLine> lines();
+
+  long discountPence();
+
+  long deliveryFeePence();
+
+  long serviceFeePence();
+
+  long tipPence();
+}

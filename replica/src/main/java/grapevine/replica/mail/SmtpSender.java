@@ -25,6 +25,13 @@ public final class SmtpSender implements MailSender {
   private static final int REASON_CHARS_MAX = 200;
   private static final String UTF_8 = "UTF-8";
 
+  /** The enhanced status codes for a wrong destination address (RFC 3463 and RFC 7505). */
+  private static final Pattern BAD_ADDRESS = Pattern.compile("\\d{3}[ -]5\\.1\\.([1236]|10)\\b");
+
+  /** The codes for policy, the sender's address and a full mailbox, and the usual words. */
+  private static final Pattern OTHER_CAUSE =
+      Pattern.compile("(?i)\\b(5\\.7\\.\\d|5\\.1\\.[78]|5\\.2\\.2|relay|(un)?auth|log ?in|sender)");
+
   private final SmtpServerSettings server;
   private final Duration patience;
 
@@ -114,13 +121,19 @@ public final class SmtpSender implements MailSender {
       return new Outcome(
           Status.NOT_NOW, "Cannot send mail through " + server + ". " + told(reason, mail));
     }
+    String answer = told(transport.getLastServerResponse(), mail);
+    boolean isAddressWrong = cause instanceof SMTPAddressFailedException && blamesAddress(answer);
     Status ending =
-        code < 500
-            ? Status.NOT_NOW
-            : cause instanceof SMTPAddressFailedException ? Status.NO_MAILBOX : Status.REFUSED;
+        code < 500 ? Status.NOT_NOW : isAddressWrong ? Status.NO_MAILBOX : Status.REFUSED;
     String what =
         thrown instanceof AuthenticationFailedException ? " refused the login: " : " answered: ";
-    return new Outcome(ending, server + what + told(transport.getLastServerResponse(), mail));
+    return new Outcome(ending, server + what + answer);
+  }
+
+  /** Servers also answer the recipient with a refusal of the sender, such as a missing login. */
+  private static boolean blamesAddress(String answer) {
+    return BAD_ADDRESS.matcher(answer).lookingAt()
+        || (answer.matches("(501|55[013]).*") && !OTHER_CAUSE.matcher(answer).find());
   }
 
   /** Servers quote the recipient, whole or in part, and a reason is stored for ever. */

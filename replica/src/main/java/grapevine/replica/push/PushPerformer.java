@@ -3,6 +3,7 @@ package grapevine.replica.push;
 import com.interaso.webpush.VapidKeys;
 import com.interaso.webpush.WebPush;
 import grapevine.common.Json;
+import grapevine.common.net.OutboundDestination;
 import grapevine.common.tls.VapidKey;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
@@ -23,6 +24,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import okhttp3.Headers;
 import okhttp3.RequestBody;
@@ -36,11 +38,17 @@ public final class PushPerformer implements ActionPerformer {
   /** The waits between the tries. News of food is soon worthless. */
   static final List<Duration> WAITS = Stream.of(2, 10, 30, 120).map(Duration::ofSeconds).toList();
 
-  /** Push services demand a contact. This reserved one serves until the cluster has an address. */
+  /** Push services demand a contact. This reserved one serves until there is a public one. */
   static final String NO_CONTACT = "mailto:nobody@example.org";
 
   private static final Set<Integer> GONE = Set.of(404, 410);
-  private static final int TOO_MANY = 429;
+
+  /** Microsoft's push service answers 406 when it throttles a sender. */
+  private static final Set<Integer> THROTTLED = Set.of(406, 429);
+
+  /** A host name without a dot, or under a domain that is reserved for local use. */
+  private static final Pattern LOCAL_NAME =
+      Pattern.compile("([^.]*|.*\\.(local|localhost|internal|lan|home\\.arpa|test|invalid))\\.?");
 
   private final VapidKey key;
   private final SsrfSafeHttpClient client;
@@ -97,9 +105,19 @@ public final class PushPerformer implements ActionPerformer {
       return Optional.empty();
     }
     String publicUrl = reader.contacts().facts().settings().publicUrl();
-    String contact = publicUrl != null && publicUrl.startsWith("https://") ? publicUrl : NO_CONTACT;
+    String contact = publicUrl != null && isContact(publicUrl) ? publicUrl : NO_CONTACT;
     return Optional.of(
         new PreparedPush(push.get(), WebhookStorageSchema.in(state).exceptions(), contact));
+  }
+
+  /** Apple's push service answers 403 if the contact is a local name, as it is in a trial. */
+  private static boolean isContact(String publicUrl) {
+    try {
+      OutboundDestination site = OutboundDestination.ofUrl(publicUrl);
+      return site.refusal(List.of()).isEmpty() && !LOCAL_NAME.matcher(site.host()).matches();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   private AttemptResult send(Action action, PreparedPush letter, long leftMillis, long nowMillis) {
@@ -144,7 +162,7 @@ public final class PushPerformer implements ActionPerformer {
     if (GONE.contains(answer.status())) {
       return ended(note, letter);
     }
-    if (answer.status() != TOO_MANY && answer.status() / 100 != 5) {
+    if (!THROTTLED.contains(answer.status()) && answer.status() / 100 != 5) {
       return AttemptResult.givenUp(note);
     }
     long pauseMillis =

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 @Timeout(120)
@@ -99,6 +101,25 @@ class SmtpSenderTest {
     assertThat(never.note()).endsWith("550 5.1.1 (address) is unknown here");
     assertThat(answeredWith("MAIL", "553 not your address", PATIENCE).ending())
         .isEqualTo(Status.REFUSED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "554 5.7.1 <ann@example.org>: Relay access denied, REFUSED",
+    "550 relay not permitted, REFUSED",
+    "530 5.7.0 Authentication required, REFUSED",
+    "550 SMTP AUTH is required for message submission on port 587, REFUSED",
+    "553 sorry; that domain is not in my list of allowed rcpthosts (#5.7.1), REFUSED",
+    "550 5.1.0 <orders@shop.example>: Sender address rejected: User unknown, REFUSED",
+    "552 5.2.2 Mailbox full, REFUSED",
+    "550 5.1.1 <ann@example.org>: User unknown in relay recipient table, NO_MAILBOX",
+    "550 5.1.10 RESOLVER.ADR.RecipientNotFound, NO_MAILBOX",
+    "550 No such user <author@example.org>, NO_MAILBOX",
+    "501 5.1.3 Bad recipient address syntax, NO_MAILBOX"
+  })
+  void a_refusal_of_the_recipient_blames_the_address_only_if_the_server_does(
+      String answer, Status expected) throws Exception {
+    assertThat(answeredWith("RCPT", answer, PATIENCE).ending()).isEqualTo(expected);
   }
 
   @Test

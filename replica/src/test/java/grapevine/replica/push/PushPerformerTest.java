@@ -10,6 +10,7 @@ import grapevine.common.tls.VapidKey;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.DropSubscription;
 import grapevine.ordering.contacts.PushSubscription;
 import grapevine.ordering.contacts.SetSubscription;
@@ -97,7 +98,7 @@ class PushPerformerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {429, 500, 503})
+  @ValueSource(ints = {406, 429, 500, 503})
   void a_busy_service_is_tried_for_three_minutes(int status) {
     service.answer(request -> Till.status(status).build());
     int failures = 0;
@@ -166,6 +167,20 @@ class PushPerformerTest {
     assertThat(tokens.get(1)).isEqualTo(tokens.get(0)).isNotEqualTo(tokens.get(2));
     assertThat(contactIn(tokens.get(2))).isEqualTo(PushPerformer.NO_CONTACT);
     assertThat(contactIn(tokens.get(3))).isEqualTo("https://order.example.org");
+  }
+
+  /** Apple's push service answers 403 to a contact that cannot be reached from the internet. */
+  @ParameterizedTest
+  @ValueSource(strings = {"localhost:8443", "Till.LOCAL", "shop.localhost", "till", "192.168.1.9"})
+  void a_public_address_with_a_local_name_is_not_given_as_the_contact(String host) {
+    service.answer(
+        request -> {
+          String contact = contactIn(request.getHeaders().get("Authorization"));
+          return Till.status(contact.contains(host) ? 403 : 201).build();
+        });
+    state.force(new ChangeSettings(null, null, null, null, null, "https://" + host, null, null));
+
+    assertThat(perform(NotificationType.PLACED, 0)).isEqualTo(AttemptResult.done("Answered 201."));
   }
 
   private static String contactIn(String authorization) {

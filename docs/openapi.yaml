@@ -6755,7 +6755,8 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         pence: {$ref: '#/components/schemas/Pence'}
         state: {enum: [WANTED, STOPPED, PENDING, DONE, FAILED, BY_HAND],
-          description: 'STOPPED: the refund was not made. FAILED: the restaurant owes the money. BY_HAND: the restaurant paid the refund itself'}
+          description: 'STOPPED: the refund was not made, or was cancelled at Stripe. FAILED: the restaurant owes the money, as it does if an automatic
+            refund is cancelled. BY_HAND: the restaurant paid the refund itself'}
         reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
         automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
@@ -7107,10 +7108,12 @@ components:
         id: {type: string, description: "The problem's id, which is unique within its order"}
         kind:
           enum: [OWED, REFUND_STOPPED, NOT_PAID, KEPT, DISPUTE, FAILING, PAYMENT_UNKNOWN, SECOND_PAYMENT, PAYMENT_MISSING, REFUNDED_TWICE,
-            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED]
+            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED, REFUND_PENDING]
           description: >-
             OWED: a refund has failed. REFUND_STOPPED: a manual refund was not made. NOT_PAID: the food was cooked, but the online payment was
-            released or refunded. KEPT: Stripe has captured money that the payment ledger shows as released. DISPUTE: a dispute is open or lost.
+            released or refunded. KEPT: Stripe has captured money that the payment ledger shows as released. DISPUTE: a dispute is open or lost,
+            and `pence` is the disputed amount; a status that begins with `warning_` is an inquiry, which has taken no money.
+            REFUND_PENDING: a refund waits because the available balance of the Stripe account is too low.
             FAILING: the calls to Stripe keep failing. PAYMENT_UNKNOWN: Stripe has a payment that the ledger lacks. SECOND_PAYMENT: the ledger has a
             different payment for the order. PAYMENT_MISSING: the ledger has a payment that Stripe lacks. REFUNDED_TWICE: Stripe has refunded money
             that was also repaid by hand. The three kinds that end in _DIFFERED
@@ -7562,7 +7565,7 @@ components:
         Most event types correspond to an entry in the order's `events`. `order.claimed` and `order.unclaimed`: a courier has claimed or released the
         delivery. `order.payment_released`: the card hold was released although the order continues; see `toCollectPence` and `unpaidPence`.
         `order.refund`: sent once for each entry of `payment.refunds`, including automatic refunds and those made in Stripe's dashboard.
-        `order.refund_failed`: see `owedPence`.
+        `order.refund_failed`: a refund has failed or was cancelled at Stripe; `owedPence` says whether the restaurant owes the money.
       enum: [order.placed, order.accepted, order.expired, order.rejected, order.cancelled, order.preparing, order.ready, order.out_for_delivery,
         order.delivery_failed, order.completed, order.delayed, order.shortened, order.handed_over, order.taken_back, order.claimed, order.unclaimed,
         order.refund, order.refund_failed, order.payment_released, webhook.test]

@@ -28,12 +28,15 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       ID is the id of an order, a session or a PaymentIntent.
         GET  /control/ledger         every payment, as one line of JSON
         GET  /control/status         counts of calls and events, and the stalled calls
-        POST /control/pay, decline, lapse, duplicate, dispute, win-dispute,
-             lose-dispute, fail-refund, finish-refund     id=ID
+        POST /control/pay, decline, lapse, duplicate, inquire, win-dispute,
+             lose-dispute, fail-refund, cancel-refund, finish-refund     id=ID
+        POST /control/dispute        id=ID, and pence=N for a part of the payment
         POST /control/refund         id=ID&pence=N, as in the dashboard
         POST /control/balance        is=low|enough; refunds stay pending while low
+        POST /control/managed        is=on|off; the accounts' default for Managed Payments
         POST /control/next           call=open|read|expire|capture|cancel|refund|list
              &mishap=lose-answer|error-before|error-after|too-many|stall|stall-answer
+                     |no-permission
         POST /control/service        is=up|down|still
         POST /control/resume         continues the stalled calls
         POST /control/disconnect     account=ACCOUNT
@@ -73,10 +76,15 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       case "POST decline" -> onPayment(form, ledger::decline);
       case "POST lapse" -> onPayment(form, ledger::lapse);
       case "POST duplicate" -> onPayment(form, ledger::duplicate);
-      case "POST dispute" -> onPayment(form, ledger::dispute);
+      case "POST inquire" -> onPayment(form, ledger::inquire);
+      case "POST dispute" -> {
+        Long pence = form.has("pence") ? form.number("pence", 1, Integer.MAX_VALUE) : null;
+        yield onPayment(form, id -> ledger.dispute(id, pence));
+      }
       case "POST win-dispute" -> onPayment(form, id -> ledger.closeDispute(id, true));
       case "POST lose-dispute" -> onPayment(form, id -> ledger.closeDispute(id, false));
       case "POST fail-refund" -> onPayment(form, ledger::failRefund);
+      case "POST cancel-refund" -> onPayment(form, ledger::cancelRefund);
       case "POST finish-refund" -> onPayment(form, ledger::finishRefund);
       case "POST refund" -> {
         long pence = form.number("pence", 1, Integer.MAX_VALUE);
@@ -84,6 +92,8 @@ record ControlApi(String key, Ledger ledger, StripeFaults faults, WebhookEventSe
       }
       case "POST balance" ->
           set(form.oneOf("is", List.of("low", "enough")).equals("low"), ledger::setBalanceLow);
+      case "POST managed" ->
+          set(form.oneOf("is", List.of("on", "off")).equals("on"), ledger::setManagedPayments);
       case "POST next" -> {
         StripeOperation call = choice(form, "call", StripeOperation.values());
         yield set(choice(form, "mishap", StripeFaults.Fault.values()), it -> faults.next(call, it));

@@ -23,7 +23,12 @@ public final class Ledger {
   static final int PAYMENTS_MAX = 150_000;
 
   static final long DAY_MILLIS = 24 * 60 * 60 * 1_000L;
+
+  /** The smallest amount that Stripe holds or captures. */
+  static final long PENCE_MIN = 30;
+
   private static final int REFUNDS_MAX = 200;
+  private static final int DISPUTES_MAX = 10;
 
   private final SecureRandom random = new SecureRandom();
   private final LongSupplier clockMillis;
@@ -33,6 +38,7 @@ public final class Ledger {
   private int opened;
   private volatile long leadMillis;
   private boolean isBalanceLow;
+  private boolean hasManagedPayments;
 
   /** An object in a list, and the payment that it belongs to. */
   record Listed(String id, Payment payment) {}
@@ -86,21 +92,50 @@ public final class Ledger {
     isBalanceLow = isLow;
   }
 
+  /** As on some new accounts: Stripe is the seller in each session that does not opt out. */
+  public synchronized void setManagedPayments(boolean isDefault) {
+    hasManagedPayments = isDefault;
+  }
+
   /** The newest refund that has not failed yet fails. One that has succeeded can fail too. */
   public synchronized Payment failRefund(String id) {
-    return endRefund(id, status -> !status.equals("failed"), "failed", "refund.failed");
+    return endRefund(id, made -> !made.isVoid(), "failed", "refund.failed");
+  }
+
+  /** Somebody cancels the newest refund in the dashboard. */
+  public synchronized Payment cancelRefund(String id) {
+    return endRefund(id, made -> !made.isVoid(), "canceled", "refund.updated");
   }
 
   /** The newest pending refund succeeds. */
   public synchronized Payment finishRefund(String id) {
-    return endRefund(id, "pending"::equals, "succeeded", "refund.updated");
+    return endRefund(id, made -> made.status().equals("pending"), "succeeded", "refund.updated");
   }
 
+  /** The customer disputes the whole payment. */
   public synchronized Payment dispute(String id) {
-    Payment payment = in(State.CAPTURED, id);
-    require(payment.dispute() == null, "charge_disputed", "The charge has already been disputed.");
+    return dispute(id, null);
+  }
+
+  /**
+   * An open inquiry becomes a dispute. Otherwise a new dispute begins.
+   *
+   * @param pence null for the whole payment
+   */
+  public synchronized Payment dispute(String id, Long pence) {
+    Payment payment = payment(id);
+    Payment.Dispute last = payment.dispute();
+    if (last == null || !last.isOpenInquiry()) {
+      return beginDispute(id, "needs_response", pence);
+    }
     return keep(
-        payment.with(new Payment.Dispute("needs_response", nowMillis())), "charge.dispute.created");
+        payment.with(new Payment.Dispute("needs_response", last.atMillis(), pence, last.earlier())),
+        "charge.dispute.updated");
+  }
+
+  /** The customer's bank asks about the payment, and takes no money. A full refund ends that. */
+  public synchronized Payment inquire(String id) {
+    return beginDispute(id, "warning_needs_response", null);
   }
 
   /**
@@ -110,9 +145,7 @@ public final class Ledger {
     Payment payment = payment(id);
     Payment.Dispute open = payment.dispute();
     require(open != null && open.status().equals("needs_response"), null, "No dispute is open.");
-    return keep(
-        payment.with(new Payment.Dispute(isWon ? "won" : "lost", open.atMillis())),
-        "charge.dispute.closed");
+    return keep(payment.with(open.in(isWon ? "won" : "lost")), "charge.dispute.closed");
   }
 
   /** Puts the clock forward: pages expire, holds lapse, and keys of idempotency are forgotten. */
@@ -150,6 +183,10 @@ public final class Ledger {
     return clockMillis.getAsLong() + leadMillis;
   }
 
+  synchronized boolean hasManagedPayments() {
+    return hasManagedPayments;
+  }
+
   synchronized Payment open(String account, Payment.Terms terms) {
     return keep(unpaid(account, terms));
   }
@@ -168,6 +205,7 @@ public final class Ledger {
         captured <= held.terms().pence(),
         "amount_too_large",
         "The amount is more than the authorized amount.");
+    require(captured >= PENCE_MIN, "amount_too_small", "The amount must be at least £0.30.");
     return keep(held.ended(State.CAPTURED, captured), "payment_intent.succeeded");
   }
 
@@ -183,7 +221,7 @@ public final class Ledger {
     long left = payment.capturedPence() - payment.refundedPence();
     long wanted = pence == null ? left : pence;
     require(
-        payment.dispute() == null || payment.dispute().status().equals("won"),
+        payment.disputes().stream().allMatch(Payment.Dispute::allowsRefunds),
         "charge_disputed",
         "The charge is disputed, and cannot be refunded.");
     require(left > 0, "charge_already_refunded", "The charge has already been refunded.");
@@ -193,7 +231,10 @@ public final class Ledger {
     String refundId = "re_%s_%03d".formatted(payment.token(), all.size());
     String status = isBalanceLow ? "pending" : "succeeded";
     all.add(new Payment.Refund(refundId, wanted, status, nowMillis(), metadata));
-    return keep(payment.with(all), "refund.created", "charge.refunded");
+    Payment after = keep(payment.with(all), "refund.created", "charge.refunded");
+    return wanted == left && after.dispute() != null && after.dispute().isOpenInquiry()
+        ? keep(after.with(after.dispute().in("warning_closed")), "charge.dispute.closed")
+        : after;
   }
 
   /** As {@link PaymentStore#page}. */
@@ -228,11 +269,22 @@ public final class Ledger {
     }
   }
 
-  private Payment endRefund(String id, Predicate<String> mayEnd, String status, String event) {
+  private Payment beginDispute(String id, String status, Long pence) {
+    Payment payment = in(State.CAPTURED, id);
+    Payment.Dispute last = payment.dispute();
+    require(last == null || !last.isOpen(), "charge_disputed", "A dispute is already open.");
+    require(payment.disputes().size() < DISPUTES_MAX, null, "The charge has too many disputes.");
+    return keep(
+        payment.with(new Payment.Dispute(status, nowMillis(), pence, last)),
+        "charge.dispute.created");
+  }
+
+  private Payment endRefund(
+      String id, Predicate<Payment.Refund> mayEnd, String status, String event) {
     Payment payment = payment(id);
     List<Payment.Refund> all = new ArrayList<>(payment.refunds());
     int last = all.size() - 1;
-    while (last >= 0 && !mayEnd.test(all.get(last).status())) {
+    while (last >= 0 && !mayEnd.test(all.get(last))) {
       last--;
     }
     require(last >= 0, null, "The payment has no such refund.");

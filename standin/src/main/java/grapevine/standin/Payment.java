@@ -2,15 +2,17 @@ package grapevine.standin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * One Checkout Session with its PaymentIntent, charge, refunds and dispute.
+ * One Checkout Session with its PaymentIntent, charge, refunds and disputes.
  *
  * @param token the part that the ids of all these objects share
  * @param account empty for the API key's own account
  * @param triedAtMillis when the PaymentIntent was made; null until the customer tries to pay
  * @param paidAtMillis null until a card is accepted
- * @param dispute null if there is none
+ * @param dispute the newest; null if there is none
  */
 public record Payment(
     String token,
@@ -52,15 +54,38 @@ public record Payment(
       Map<String, String> intentMetadata) {}
 
   /**
-   * @param status pending, succeeded or failed
+   * @param status pending, succeeded, failed or canceled
    */
   public record Refund(
-      String id, long pence, String status, long atMillis, Map<String, String> metadata) {}
+      String id, long pence, String status, long atMillis, Map<String, String> metadata) {
+    boolean isVoid() {
+      return status.equals("failed") || status.equals("canceled");
+    }
+  }
 
   /**
-   * @param status needs_response, won or lost
+   * @param status needs_response, won or lost; of an inquiry, warning_needs_response or
+   *     warning_closed
+   * @param pence null for all that was captured
+   * @param earlier the dispute before this one; null if there is none
    */
-  public record Dispute(String status, long atMillis) {}
+  public record Dispute(String status, long atMillis, Long pence, Dispute earlier) {
+    Dispute in(String next) {
+      return new Dispute(next, atMillis, pence, earlier);
+    }
+
+    boolean isOpenInquiry() {
+      return status.equals("warning_needs_response");
+    }
+
+    boolean isOpen() {
+      return status.endsWith("needs_response");
+    }
+
+    boolean allowsRefunds() {
+      return status.equals("won") || status.startsWith("warning_");
+    }
+  }
 
   public Payment {
     refunds = List.copyOf(refunds);
@@ -79,16 +104,21 @@ public record Payment(
     return terms.metadata().get("grapevine_order");
   }
 
-  /** Failed refunds do not count. */
+  /** Failed and cancelled refunds do not count. */
   public long refundedPence() {
     return refunds.stream()
-        .filter(refund -> !refund.status().equals("failed"))
+        .filter(refund -> !refund.isVoid())
         .mapToLong(Refund::pence)
         .sum();
   }
 
-  String disputeId() {
-    return "dp_" + token;
+  /** The newest first. */
+  List<Dispute> disputes() {
+    return Stream.iterate(dispute, Objects::nonNull, Dispute::earlier).toList();
+  }
+
+  String idOf(Dispute one) {
+    return "dp_" + token + "_" + (disputes().size() - disputes().indexOf(one));
   }
 
   /** When the page or the hold ends by itself; null if there is neither. */

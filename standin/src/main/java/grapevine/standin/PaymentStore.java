@@ -147,9 +147,9 @@ final class PaymentStore {
       case REFUNDS ->
           payment.refunds().stream().map(made -> new Entry(made.atMillis(), made.id())).toList();
       case DISPUTES ->
-          payment.dispute() == null
-              ? List.of()
-              : List.of(new Entry(payment.dispute().atMillis(), payment.disputeId()));
+          payment.disputes().stream()
+              .map(dispute -> new Entry(dispute.atMillis(), payment.idOf(dispute)))
+              .toList();
     };
   }
 }

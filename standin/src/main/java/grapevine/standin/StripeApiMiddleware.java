@@ -70,10 +70,27 @@ final class StripeApiMiddleware {
       Fault fault) {}
 
   private void begin(Running call) {
-    if (call.fault() == Fault.TOO_MANY
+    if (call.fault() == Fault.NO_PERMISSION) {
+      end(call, noPermission(call), false);
+    } else if (call.fault() == Fault.TOO_MANY
         || !faults.runOrStall(call.fault(), call.exchange().callerPort(), () -> run(call))) {
       end(call, TOO_MANY, false);
     }
+  }
+
+  private static StandInResponse noPermission(Running call) {
+    String permission =
+        switch (call.match().call()) {
+          case OPEN, EXPIRE -> "checkout_session_write";
+          case READ -> "checkout_session_read";
+          case CAPTURE, CANCEL -> "payment_intent_write";
+          case REFUND -> "charge_write";
+          case LIST -> "payment_intent_read";
+        };
+    String words =
+        "The provided key '%s' does not have the required permissions for this endpoint on account '%s'. Having the 'rak_%s' permission would allow this request to continue."
+            .formatted(call.exchange().shownKey(), call.account(), permission);
+    return StripeApiException.of(403, null, words).answer();
   }
 
   private void run(Running call) {

@@ -32,6 +32,8 @@ public final class StripeFaults {
     ERROR_AFTER,
     /** 429. Nothing is done or stored. */
     TOO_MANY,
+    /** 403, as for a restricted key that lacks a permission. Nothing is done or stored. */
+    NO_PERMISSION,
     /** The call keeps its key, and does its work only at {@link #resume}. */
     STALL,
     /** The next call that succeeds does its work at once, and answers only at {@link #resume}. */

@@ -53,7 +53,7 @@ final class StripeJson {
             .put("amount_received", payment.capturedPence())
             .put("capture_method", terms.holds() ? "manual" : "automatic_async")
             .put("description", terms.description())
-            .put("cancellation_reason", payment.state() == State.LAPSED ? "automatic" : null)
+            .put("cancellation_reason", payment.state() == State.LAPSED ? "expired" : null)
             .put(
                 "status",
                 switch (payment.state()) {
@@ -101,16 +101,19 @@ final class StripeJson {
             .put("amount", made.pence())
             .put("charge", chargeId(payment))
             .put("status", made.status());
+    if (made.status().equals("pending")) {
+      refund.put("pending_reason", "insufficient_funds");
+    }
     return withIntent(refund, payment, expand);
   }
 
   /** A dispute does not get the metadata of its payment. */
-  static ObjectNode dispute(Payment payment, List<String> expand) {
+  static ObjectNode dispute(Payment payment, Payment.Dispute one, List<String> expand) {
     ObjectNode dispute =
-        object("dispute", payment.disputeId(), payment.dispute().atMillis(), Map.of())
-            .put("amount", payment.capturedPence())
+        object("dispute", payment.idOf(one), one.atMillis(), Map.of())
+            .put("amount", one.pence() == null ? payment.capturedPence() : one.pence())
             .put("charge", chargeId(payment))
-            .put("status", payment.dispute().status());
+            .put("status", one.status());
     return withIntent(dispute, payment, expand);
   }
 

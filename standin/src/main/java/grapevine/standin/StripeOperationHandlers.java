@@ -13,7 +13,6 @@ import java.util.function.Supplier;
  * started.
  */
 record StripeOperationHandlers(Ledger ledger, String baseUrl) {
-  private static final long PENCE_MIN = 30;
   private static final long PENCE_MAX = 99_999_999;
   private static final long OPEN_MILLIS_MIN = 30 * 60 * 1_000L;
   private static final int PAGE_DEFAULT = 10;
@@ -50,15 +49,24 @@ record StripeOperationHandlers(Ledger ledger, String baseUrl) {
 
   private Payment.Terms terms(FormParameters form) {
     form.oneOf("mode", List.of("payment"));
+    String managed = "managed_payments[enabled]";
+    if (form.has(managed)
+        ? form.oneOf(managed, List.of("true", "false")).equals("true")
+        : ledger.hasManagedPayments()) {
+      throw StripeApiException.invalid(
+          null,
+          "Unsupported parameter: payment_method_types. Managed Payments handles this parameter for"
+              + " you. Remove payment_method_types, or pass managed_payments[enabled]=false.");
+    }
     // Without it, Stripe would offer whatever the account has switched on, also without holds.
     form.oneOf("payment_method_types[0]", List.of("card"));
     form.oneOf("line_items[0][price_data][currency]", List.of("gbp"));
     long pence =
         form.number("line_items[0][price_data][unit_amount]", 0, PENCE_MAX)
             * form.number("line_items[0][quantity]", 1, 999);
-    if (pence < PENCE_MIN || pence > PENCE_MAX) {
+    if (pence < Ledger.PENCE_MIN || pence > PENCE_MAX) {
       throw StripeApiException.invalid(
-          pence < PENCE_MIN ? "amount_too_small" : "amount_too_large",
+          pence < Ledger.PENCE_MIN ? "amount_too_small" : "amount_too_large",
           "The total must be from £0.30 to £999,999.99.");
     }
     String capture = "payment_intent_data[capture_method]";
@@ -139,7 +147,12 @@ record StripeOperationHandlers(Ledger ledger, String baseUrl) {
     Payment payment = listed.payment();
     return switch (kind) {
       case INTENTS -> StripeJson.intent(payment, expand);
-      case DISPUTES -> StripeJson.dispute(payment, expand);
+      case DISPUTES ->
+          payment.disputes().stream()
+              .filter(dispute -> payment.idOf(dispute).equals(listed.id()))
+              .map(dispute -> StripeJson.dispute(payment, dispute, expand))
+              .findFirst()
+              .orElseThrow();
       case REFUNDS ->
           payment.refunds().stream()
               .filter(made -> made.id().equals(listed.id()))

@@ -217,7 +217,7 @@ public final class WebhookEventSender {
       case "payment_intent" -> StripeJson.intent(payment, List.of());
       case "charge" -> StripeJson.charge(payment, List.of());
       case "refund" -> StripeJson.refund(payment, event.refund(), List.of());
-      case "charge.dispute" -> StripeJson.dispute(payment, List.of());
+      case "charge.dispute" -> StripeJson.dispute(payment, payment.dispute(), List.of());
       default -> throw new IllegalArgumentException(event.type());
     };
   }

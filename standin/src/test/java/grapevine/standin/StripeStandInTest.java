@@ -137,6 +137,22 @@ class StripeStandInTest {
   }
 
   @Test
+  void a_capture_below_the_minimum_is_refused() throws IOException {
+    String intent = "/v1/payment_intents/" + ledger.pay(caller.open().id()).intentId();
+
+    assertRefused(caller.post(intent + "/capture", "amount_to_capture=29"), 400, "too_small");
+    assertThat(caller.post(intent + "/capture", "amount_to_capture=30").status()).isEqualTo(200);
+  }
+
+  @Test
+  void a_hold_that_has_lapsed_has_the_reason_expired() throws IOException {
+    ledger.lapse(ledger.pay(caller.open().id()).intentId());
+
+    assertThat(caller.get("/v1/payment_intents").json().at("/data/0/cancellation_reason").asText())
+        .isEqualTo("expired");
+  }
+
+  @Test
   void without_manual_capture_the_money_is_taken_at_once() throws IOException {
     caller.post(SESSIONS, SESSION.replace("&payment_intent_data[capture_method]=manual", ""));
 

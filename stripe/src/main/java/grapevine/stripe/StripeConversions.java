@@ -1,10 +1,12 @@
 package grapevine.stripe;
 
+import com.stripe.model.Dispute;
 import com.stripe.model.PaymentIntent;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund;
 import java.util.Map;
+import java.util.Objects;
 
 /** Converts Stripe's API objects into the types of Grapevine's payment ledger. */
 final class StripeConversions {
@@ -33,7 +35,8 @@ final class StripeConversions {
     Refund.State state =
         switch (refund.getStatus()) {
           case "succeeded" -> Refund.State.DONE;
-          case "failed", "canceled" -> Refund.State.FAILED;
+          case "failed" -> Refund.State.FAILED;
+          case "canceled" -> Refund.State.CANCELLED;
           default -> Refund.State.PENDING;
         };
     String ours = value(refund.getMetadata(), MetadataKeys.REFUND);
@@ -41,7 +44,16 @@ final class StripeConversions {
         ours == null ? refund.getId() : ours,
         refund.getAmount(),
         state,
-        refund.getCreated() * 1_000);
+        refund.getCreated() * 1_000,
+        state == Refund.State.PENDING ? refund.getPendingReason() : null);
+  }
+
+  static ProviderStatus.Dispute dispute(Dispute dispute) {
+    return new ProviderStatus.Dispute(
+        dispute.getId(),
+        dispute.getAmount(),
+        Objects.requireNonNull(dispute.getStatus()),
+        dispute.getCreated() * 1_000);
   }
 
   /** Null if it is absent. */

@@ -3,6 +3,7 @@ package grapevine.stripe;
 import com.stripe.exception.ApiConnectionException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.StripeError;
+import com.stripe.net.StripeResponse;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import java.io.InterruptedIOException;
 import java.net.UnknownHostException;
@@ -37,7 +38,8 @@ final class StripeErrors {
     text = text.replaceAll("\\p{Cntrl}", " ");
     return new Failure(
         "Stripe answers " + status + ": " + text.substring(0, Math.min(text.length(), TEXT_MAX)),
-        isRefusal(status, error));
+        isRefusal(status, error),
+        isReplayed(error.getLastResponse()));
   }
 
   static Failure unreadable(String detail) {
@@ -58,6 +60,10 @@ final class StripeErrors {
       case 404 -> code.equals("resource_missing");
       default -> false;
     };
+  }
+
+  private static boolean isReplayed(StripeResponse response) {
+    return response != null && response.headers().allValues("Idempotent-Replayed").contains("true");
   }
 
   private static String unreachable(Throwable cause) {

@@ -3,7 +3,6 @@ package grapevine.stripe;
 import com.stripe.Stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.StripeException;
-import com.stripe.model.Charge;
 import com.stripe.model.Dispute;
 import com.stripe.model.HasId;
 import com.stripe.model.PaymentIntent;
@@ -193,7 +192,7 @@ public final class StripeProvider implements PaymentProvider {
             .build();
     return extract(
         stripe.disputes().list(page, options),
-        dispute -> line(dispute.getPaymentIntentObject(), null, dispute.getStatus()));
+        dispute -> line(dispute.getPaymentIntentObject(), null, StripeConversions.dispute(dispute)));
   }
 
   private static <T extends HasId> ProviderListPage extract(
@@ -206,7 +205,7 @@ public final class StripeProvider implements PaymentProvider {
 
   /** Null if the payment is not this cluster's. Payments of other programs may have no intent. */
   private ProviderListPage.Line line(
-      PaymentIntent intent, ProviderStatus.Refunded refund, String dispute) {
+      PaymentIntent intent, ProviderStatus.Refunded refund, ProviderStatus.Dispute dispute) {
     Map<String, String> metadata = intent == null ? null : intent.getMetadata();
     String orderId = StripeConversions.value(metadata, MetadataKeys.ORDER);
     if (orderId == null
@@ -233,6 +232,10 @@ public final class StripeProvider implements PaymentProvider {
             .build();
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
+        // Some new accounts make Stripe the seller by default, and then refuse this session. The
+        // library has no method for the parameter yet.
+        .putExtraParam("managed_payments", Map.of("enabled", false))
+        // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
         .addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD)
         .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())
         .setPaymentIntentData(
@@ -272,14 +275,12 @@ public final class StripeProvider implements PaymentProvider {
     }
     RequestOptions options = in(checkout.account()).build();
     try {
-      return new ProviderStatus(
+      return ProviderStatus.taken(
           checkoutId,
-          stage,
-          null,
           intent.getId(),
           StripeConversions.pence(intent),
           refundsOf(intent, options),
-          disputeOf(intent, options));
+          disputesOf(intent, options));
     } catch (StripeException e) {
       // The write before these calls was made, so it must not look refused.
       throw new Failure(StripeErrors.of(e).getMessage(), false);
@@ -304,17 +305,17 @@ public final class StripeProvider implements PaymentProvider {
     return refunds;
   }
 
-  private String disputeOf(PaymentIntent intent, RequestOptions options) throws StripeException {
-    Charge charge = intent.getLatestChargeObject();
-    if (!Boolean.TRUE.equals(charge.getDisputed())) {
-      return null;
+  /** The oldest first. A payment seldom has more than one. */
+  private List<ProviderStatus.Dispute> disputesOf(PaymentIntent intent, RequestOptions options)
+      throws StripeException {
+    if (!Boolean.TRUE.equals(intent.getLatestChargeObject().getDisputed())) {
+      return List.of();
     }
-    DisputeListParams newest =
-        DisputeListParams.builder().setPaymentIntent(intent.getId()).setLimit(1L).build();
-    return stripe.disputes().list(newest, options).getData().stream()
-        .map(Dispute::getStatus)
-        .findFirst()
-        .orElse(null);
+    DisputeListParams page =
+        DisputeListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE).build();
+    List<Dispute> all = new ArrayList<>(stripe.disputes().list(page, options).getData());
+    Collections.reverse(all);
+    return all.stream().map(StripeConversions::dispute).toList();
   }
 
   private Map<String, String> metadata(CheckoutParameters checkout) {

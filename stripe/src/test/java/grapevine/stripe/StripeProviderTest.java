@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import grapevine.ordering.payments.ProviderListPage;
+import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -260,6 +261,7 @@ class StripeProviderTest {
   void a_dispute_is_read_and_prevents_refunds_until_it_is_won() throws Failure {
     ProviderStatus taken = taken(ORDER);
     ledger.dispute("order-1");
+    Dispute whole = new Dispute(taken.paymentId().replace("pi_", "dp_") + "_1", 2_450, "needs_response", NOW);
 
     assertThat(provider.read(ORDER, taken.checkoutId()).dispute()).isEqualTo("needs_response");
     assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 1), "k1")).isRefusal())
@@ -267,10 +269,84 @@ class StripeProviderTest {
     assertThat(provider.list("acct_roma", ProviderListPage.Kind.DISPUTES, 0, null).lines())
         .containsExactly(
             new ProviderListPage.Line(
-                "order-1", taken.paymentId(), Stage.TAKEN, 2_450, null, "needs_response"));
+                "order-1", taken.paymentId(), Stage.TAKEN, 2_450, null, whole));
 
     ledger.closeDispute("order-1", true);
     assertThat(provider.refund(ORDER, taken, refund("r2", 1), "k2").dispute()).isEqualTo("won");
+  }
+
+  @Test
+  void each_dispute_is_read_with_its_own_amount() throws Failure {
+    ProviderStatus taken = taken(ORDER);
+    ledger.dispute("order-1", 600L);
+    ledger.closeDispute("order-1", false);
+    ledger.dispute("order-1", 250L);
+
+    ProviderStatus disputed = provider.read(ORDER, taken.checkoutId());
+    assertThat(disputed.disputes())
+        .extracting(Dispute::pence, Dispute::status)
+        .containsExactly(tuple(600L, "lost"), tuple(250L, "needs_response"));
+    assertThat(disputed.dispute()).isEqualTo("needs_response");
+  }
+
+  @Test
+  void an_inquiry_takes_no_money_and_a_full_refund_ends_it() throws Failure {
+    ProviderStatus taken = taken(ORDER);
+    ledger.inquire("order-1");
+
+    assertThat(provider.refund(ORDER, taken, refund("r1", 450), "k1").disputes())
+        .extracting(Dispute::status, Dispute::withdrawsMoney)
+        .containsExactly(tuple("warning_needs_response", false));
+    assertThat(provider.refund(ORDER, taken, refund("r2", 2_000), "k2").dispute())
+        .isEqualTo("warning_closed");
+  }
+
+  @Test
+  void a_cancelled_refund_is_not_read_as_a_failed_one() throws Failure {
+    ProviderStatus taken = taken(ORDER);
+    provider.refund(ORDER, taken, refund("r1", 2_450), "k1");
+    ledger.cancelRefund("order-1");
+
+    assertThat(provider.refund(ORDER, taken, refund("r2", 245), "k2").refunds())
+        .extracting(Refunded::state)
+        .containsExactly(Refund.State.CANCELLED, Refund.State.DONE);
+  }
+
+  @Test
+  void a_pending_refund_says_that_it_waits_for_funds() throws Failure {
+    ProviderStatus taken = taken(ORDER);
+    ledger.setBalanceLow(true);
+
+    assertThat(provider.refund(ORDER, taken, refund("r1", 300), "k").refunds())
+        .extracting(Refunded::pendingReason)
+        .containsExactly(Refunded.INSUFFICIENT_FUNDS);
+  }
+
+  @Test
+  void a_page_opens_on_an_account_that_has_managed_payments_by_default() throws Failure {
+    ledger.setManagedPayments(true);
+
+    assertThat(taken(ORDER).takenPence()).isEqualTo(2_450);
+    assertThat(provider.open(checkout("order-2", "", 500), "open").url()).isNotNull();
+  }
+
+  @Test
+  void an_error_that_stripe_repeats_from_its_key_is_told_from_a_new_one() {
+    standIn.faults().next(StripeOperation.OPEN, Fault.ERROR_BEFORE);
+
+    assertThat(failure(() -> provider.open(ORDER, "open")).isReplayed()).isFalse();
+    assertThat(failure(() -> provider.open(ORDER, "open")).isReplayed()).isTrue();
+  }
+
+  @Test
+  void a_permission_that_the_key_lacks_is_named_and_the_refund_is_not_given_up() throws Failure {
+    ProviderStatus taken = taken(ORDER);
+    standIn.faults().next(StripeOperation.REFUND, Fault.NO_PERMISSION);
+
+    Failure failure = failure(() -> provider.refund(ORDER, taken, refund("r1", 300), "k"));
+    assertThat(failure).hasMessageContaining("rak_charge_write");
+    assertThat(failure.isRefusal()).isFalse();
+    assertThat(provider.refund(ORDER, taken, refund("r1", 300), "k").refunds()).hasSize(1);
   }
 
   @Test

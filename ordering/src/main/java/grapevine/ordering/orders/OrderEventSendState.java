@@ -102,7 +102,7 @@ public record OrderEventSendState(
       if (isMadeWithoutRow(refund)) {
         events.add(WebhookEvent.of(EventType.REFUND, refund.id(), refund.atMillis()));
       }
-      if (refund.state() == Refund.State.FAILED) {
+      if (refund.state() == Refund.State.FAILED || refund.state() == Refund.State.CANCELLED) {
         events.add(WebhookEvent.of(EventType.REFUND_FAILED, refund.id(), 0));
       }
     }

@@ -129,11 +129,12 @@ public record OrderPayment(
     };
   }
 
+  /** Clients of API v1 know STOPPED as the one state of a refund that does not count. */
   private static Refunded shown(Refund refund) {
     return new Refunded(
         refund.id(),
         refund.pence(),
-        refund.state(),
+        refund.state() == Refund.State.CANCELLED ? Refund.State.STOPPED : refund.state(),
         refund.reason(),
         Rfc3339.ofMillis(refund.atMillis()),
         refund.isAutomatic());

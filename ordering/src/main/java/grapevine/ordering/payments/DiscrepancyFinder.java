@@ -13,19 +13,23 @@ final class DiscrepancyFinder {
 
   /**
    * @param paymentRecord null if the order has none
+   * @param level the cluster's feature level
    */
-  static Optional<PaymentIssue> between(ProviderListPage.Line line, Payment paymentRecord) {
+  static Optional<PaymentIssue> between(
+      ProviderListPage.Line line, Payment paymentRecord, int level) {
     if (!isOf(line, paymentRecord)) {
       return ofOtherPayment(line, paymentRecord == null ? null : paymentRecord.statement());
     }
     if (line.refund() != null) {
-      return ofRefund(line.refund(), paymentRecord.refund(line.refund().id()).orElse(null));
+      return ofRefund(
+          line.refund().atLevel(level), paymentRecord.refund(line.refund().id()).orElse(null));
     }
     if (line.dispute() != null) {
-      return line.dispute().equals(paymentRecord.statement().dispute())
+      return paymentRecord.statement().knownDisputes().stream()
+              .anyMatch(known -> agree(known, line.dispute()))
           ? Optional.empty()
           : Optional.of(
-              new PaymentIssue(Kind.DISPUTE_DIFFERED, line.dispute(), line.pence(), null));
+              new PaymentIssue(Kind.DISPUTE_DIFFERED, line.dispute().status(), line.pence(), null));
     }
     boolean differs =
         line.stage() == paymentRecord.stage()
@@ -61,13 +65,20 @@ final class DiscrepancyFinder {
         switch (inBook) {
           case WANTED, STOPPED -> true;
           case PENDING -> made.state() != Refund.State.PENDING;
-          case DONE -> made.state() == Refund.State.FAILED;
-          case FAILED, BY_HAND -> made.state() != Refund.State.FAILED;
+          case DONE -> !made.movesMoney();
+          case FAILED, CANCELLED -> made.recordedState() != inBook;
+          case BY_HAND -> made.movesMoney();
         };
     Kind kind = inBook == Refund.State.BY_HAND ? Kind.REFUNDED_TWICE : Kind.REFUND_DIFFERED;
     return differs
         ? Optional.of(new PaymentIssue(kind, made.id(), made.pence(), made.state().name()))
         : Optional.empty();
+  }
+
+  /** Of a dispute that was read below level 7, only the status is known. */
+  private static boolean agree(ProviderStatus.Dispute known, ProviderStatus.Dispute listed) {
+    return known.status().equals(listed.status())
+        && (known.id() == null || (known.id().equals(listed.id()) && known.pence() == listed.pence()));
   }
 
   private static int progress(ProviderStatus.Stage stage) {

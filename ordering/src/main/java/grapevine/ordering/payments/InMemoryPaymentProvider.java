@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
 import java.util.ArrayList;
@@ -28,10 +29,10 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
   /** One checkout page and the state of its payment. */
   public record Entry(CheckoutParameters checkout, ProviderStatus statement, long openedAtMillis) {
-    private ProviderListPage.Line line(Refunded refund) {
+    private ProviderListPage.Line line(Refunded refund, Dispute dispute) {
       long pence = statement.stage() == Stage.HELD ? checkout.pence() : statement.takenPence();
       return new ProviderListPage.Line(
-          checkout.orderId(), statement.paymentId(), statement.stage(), pence, refund, null);
+          checkout.orderId(), statement.paymentId(), statement.stage(), pence, refund, dispute);
     }
   }
 
@@ -42,7 +43,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     ERROR_BEFORE,
     /** The work is done, and yet the key keeps an error. */
     ERROR_AFTER,
-    /** A refund stays pending until {@link #endRefund}. Other writes go well. */
+    /** A refund waits for funds until {@link #endRefund}. Other writes go well. */
     REFUND_PENDING,
     /** A refund is refused, as during a dispute. Other writes go well. */
     REFUND_REFUSED
@@ -111,6 +112,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
           require(present.stage() == Stage.HELD, tooLate(present));
           long heldPence = ledger.get(held.checkoutId()).checkout.pence();
           require(pence > 0 && pence <= heldPence, "That amount is not held.");
+          require(pence >= CheckoutParameters.PENCE_MIN, "The amount is too small.");
           return move(present, Stage.TAKEN, pence);
         });
   }
@@ -123,7 +125,10 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         List.of("refund", taken.checkoutId(), refund.id(), refund.pence()),
         now -> {
           ProviderStatus present = read(checkout, taken.checkoutId());
-          require(now != Fault.REFUND_REFUSED, "This payment cannot be refunded now.");
+          require(
+              now != Fault.REFUND_REFUSED
+                  && present.disputes().stream().noneMatch(Dispute::withdrawsMoney),
+              "This payment cannot be refunded now.");
           require(isLeft(present, refund.pence()), "That is more than is left of the payment.");
           Refund.State state =
               now == Fault.REFUND_PENDING ? Refund.State.PENDING : Refund.State.DONE;
@@ -141,11 +146,14 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         continue;
       }
       if (what == ProviderListPage.Kind.PAYMENTS && entry.openedAtMillis >= sinceMillis) {
-        lines.add(entry.line(null));
+        lines.add(entry.line(null, null));
       }
       present.refunds().stream()
           .filter(made -> what == ProviderListPage.Kind.REFUNDS && made.atMillis() >= sinceMillis)
-          .forEach(made -> lines.add(entry.line(made)));
+          .forEach(made -> lines.add(entry.line(made, null)));
+      present.disputes().stream()
+          .filter(one -> what == ProviderListPage.Kind.DISPUTES && one.atMillis() >= sinceMillis)
+          .forEach(one -> lines.add(entry.line(null, one)));
     }
     // Counted from the oldest, a page begins at the same place although lines were added.
     int end = after == null ? lines.size() : Integer.parseInt(after);
@@ -182,7 +190,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
     return isLeft(present, pence);
   }
 
-  /** A refund arrives, or fails. Even one that was done can fail. */
+  /** A refund arrives, fails or is cancelled. Even one that was done can fail. */
   public synchronized void endRefund(String checkoutId, String refundId, Refund.State state) {
     ProviderStatus present = ledger.get(checkoutId).statement;
     keep(
@@ -190,10 +198,20 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         present.refunds().stream()
             .map(
                 made ->
-                    made.id().equals(refundId) && made.state() != Refund.State.FAILED
+                    made.id().equals(refundId) && made.movesMoney()
                         ? new Refunded(made.id(), made.pence(), state, made.atMillis())
                         : made)
-            .toList());
+            .toList(),
+        present.disputes());
+  }
+
+  /** A dispute of a captured payment begins, or the dispute with the same id changes. */
+  public synchronized void dispute(String checkoutId, Dispute dispute) {
+    ProviderStatus present = ledger.get(checkoutId).statement;
+    Map<String, Dispute> all = new LinkedHashMap<>();
+    present.disputes().forEach(known -> all.put(known.id(), known));
+    all.put(dispute.id(), dispute);
+    keep(present, present.refunds(), List.copyOf(all.values()));
   }
 
   /** Applies to the next write that is not answered from its key. */
@@ -227,6 +245,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   /** A repeat gets the first answer, however old that is. Refusals are not stored. */
   private ProviderStatus once(String key, List<Object> parameters, Write write) throws Failure {
     StoredResponse stored = keys.get(key);
+    boolean isReplayed = stored != null;
     if (stored == null) {
       Fault now = fault;
       fault = Fault.NONE;
@@ -239,7 +258,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
       throw new Failure("The key was used with other parameters.", false);
     }
     if (stored.answer == null) {
-      throw new Failure("The provider has had an error.", false);
+      throw new Failure("The provider has had an error.", false, isReplayed);
     }
     return stored.answer;
   }
@@ -258,20 +277,16 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   }
 
   private ProviderStatus add(ProviderStatus taken, String id, long pence, Refund.State state) {
-    Refunded made = new Refunded(id, pence, state, nowMillis.getAsLong());
-    return keep(taken, Stream.concat(taken.refunds().stream(), Stream.of(made)).toList());
+    String reason = state == Refund.State.PENDING ? Refunded.INSUFFICIENT_FUNDS : null;
+    Refunded made = new Refunded(id, pence, state, nowMillis.getAsLong(), reason);
+    return keep(
+        taken, Stream.concat(taken.refunds().stream(), Stream.of(made)).toList(), taken.disputes());
   }
 
-  private ProviderStatus keep(ProviderStatus taken, List<Refunded> refunds) {
+  private ProviderStatus keep(ProviderStatus taken, List<Refunded> refunds, List<Dispute> disputes) {
     return keep(
-        new ProviderStatus(
-            taken.checkoutId(),
-            taken.stage(),
-            null,
-            taken.paymentId(),
-            taken.takenPence(),
-            refunds,
-            taken.dispute()));
+        ProviderStatus.taken(
+            taken.checkoutId(), taken.paymentId(), taken.takenPence(), refunds, disputes));
   }
 
   private ProviderStatus keep(ProviderStatus changed) {
@@ -288,7 +303,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
   private static boolean isLeft(ProviderStatus present, long pence) {
     long refunded =
         present.refunds().stream()
-            .filter(made -> made.state() != Refund.State.FAILED)
+            .filter(Refunded::movesMoney)
             .mapToLong(Refunded::pence)
             .sum();
     return pence > 0 && refunded + pence <= present.takenPence();

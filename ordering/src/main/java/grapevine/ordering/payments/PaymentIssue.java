@@ -3,10 +3,11 @@ package grapevine.ordering.payments;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A problem with an order's payment that people should know about. A payment issue contains no
@@ -17,9 +18,6 @@ import java.util.Set;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PaymentIssue(Kind kind, String about, long pence, String words) {
-  /** The provider's words for a dispute that has cost the restaurant nothing. */
-  private static final Set<String> OVER = Set.of("won", "warning_closed", "prevented");
-
   /** The part of the system that detects a payment issue. */
   enum Source {
     BOOK,
@@ -34,6 +32,8 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
     OWED(Source.BOOK),
     /** A person's refund was not made. */
     REFUND_STOPPED(Source.BOOK),
+    /** A refund waits for money in the restaurant's account at the provider. Only at level 7. */
+    REFUND_PENDING(Source.BOOK),
     /** The food was cooked, but the money online was released or refunded. */
     NOT_PAID(Source.BOOK),
     /** The provider has taken money that the payment record has released. */
@@ -74,8 +74,9 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
 
   /** The cases that follow from a payment record alone. */
   static List<PaymentIssue> of(Payment paymentRecord) {
-    String dispute = paymentRecord.statement() == null ? null : paymentRecord.statement().dispute();
-    String disputed = dispute == null || OVER.contains(dispute) ? null : dispute;
+    ProviderStatus said = paymentRecord.statement();
+    Map<String, Long> disputes = said == null ? Map.of() : disputedPenceByStatus(said);
+    String disputed = disputes.keySet().stream().findFirst().orElse(null);
     List<PaymentIssue> cases = new ArrayList<>();
     for (Refund refund : paymentRecord.refunds()) {
       if (refund.state() == Refund.State.FAILED) {
@@ -84,11 +85,25 @@ public record PaymentIssue(Kind kind, String about, long pence, String words) {
         cases.add(new PaymentIssue(Kind.REFUND_STOPPED, refund.id(), refund.pence(), null));
       }
     }
-    if (disputed != null) {
-      cases.add(new PaymentIssue(Kind.DISPUTE, disputed, paymentRecord.takePence(), null));
+    if (said != null) {
+      said.refunds().stream()
+          .filter(made -> ProviderStatus.Refunded.INSUFFICIENT_FUNDS.equals(made.pendingReason()))
+          .map(made -> new PaymentIssue(Kind.REFUND_PENDING, made.id(), made.pence(), null))
+          .forEach(cases::add);
     }
+    disputes.forEach(
+        (status, pence) -> cases.add(new PaymentIssue(Kind.DISPUTE, status, pence, null)));
     ofDecision(paymentRecord).ifPresent(cases::add);
     return cases;
+  }
+
+  /** Disputes with the same status make one case, because their cases could have the same id. */
+  private static Map<String, Long> disputedPenceByStatus(ProviderStatus said) {
+    Map<String, Long> sums = new LinkedHashMap<>();
+    said.knownDisputes().stream()
+        .filter(ProviderStatus.Dispute::needsAttention)
+        .forEach(dispute -> sums.merge(dispute.status(), dispute.pence(), Long::sum));
+    return sums;
   }
 
   private static Optional<PaymentIssue> ofDecision(Payment paymentRecord) {

@@ -3,6 +3,7 @@ package grapevine.ordering.payments;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.AttemptResult;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
   /** Refusals are tried again for longer than a hold lasts. Then only a new question does. */
   private static final int FAILURES_MAX = 50;
 
+  /** About as many attempts as fit into the time that a customer has to pay. */
+  private static final int OPEN_KEYS_MAX = 10;
+
   private static final long REFUSED_PAUSE_MILLIS_MAX = 6 * 60 * MINUTE;
 
   @Override
@@ -36,7 +40,8 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     String orderId = action.task().subject();
     Payment book =
         states.newest(state -> state.fact(Payment.key(orderId), Payment.class)).orElseThrow();
-    return new PaymentAttempt(provider, book, action, nowMillis).make();
+    int level = states.newest(CommittedState::level);
+    return new PaymentAttempt(provider, book, action, level, nowMillis).make();
   }
 
   /**
@@ -48,15 +53,18 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     private final Payment book;
     private final CheckoutParameters checkout;
     private final Action action;
+    private final int level;
     private final long nowMillis;
     private final List<String> refused = new ArrayList<>();
     private ProviderStatus said;
 
-    PaymentAttempt(PaymentProvider provider, Payment book, Action action, long nowMillis) {
+    PaymentAttempt(
+        PaymentProvider provider, Payment book, Action action, int level, long nowMillis) {
       this.provider = provider;
       this.book = book;
       this.checkout = book.checkout();
       this.action = action;
+      this.level = level;
       this.nowMillis = nowMillis;
     }
 
@@ -69,13 +77,30 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
       try {
         said =
             book.statement() == null
-                ? provider.open(checkout, key("open"))
+                ? open()
                 : provider.read(checkout, book.statement().checkoutId());
         settle(isLate);
         refund();
         return recovered(next().finding(note(isOverdue())));
       } catch (PaymentProvider.Failure failure) {
         return failed(failure);
+      }
+    }
+
+    /**
+     * Every attempt uses the same keys in the same order, and passes a key only if the provider has
+     * stored an error under it. So an attempt after a lost answer or a restore finds the page that
+     * the customer may have paid on, and opens no second one.
+     */
+    private ProviderStatus open() throws PaymentProvider.Failure {
+      for (int number = 1; ; number++) {
+        try {
+          return provider.open(checkout, key(number == 1 ? "open" : "open/" + number));
+        } catch (PaymentProvider.Failure failure) {
+          if (!failure.isReplayed() || number == OPEN_KEYS_MAX) {
+            throw failure;
+          }
+        }
       }
     }
 
@@ -182,7 +207,8 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     }
 
     private RecordProviderStatus note(boolean isOverdue) {
-      return new RecordProviderStatus(book.orderId(), said, refused, isOverdue, nowMillis);
+      ProviderStatus readable = said == null ? null : said.atLevel(level);
+      return new RecordProviderStatus(book.orderId(), readable, refused, isOverdue, nowMillis);
     }
 
     /** An order's id is its call id, and so is the id of a person's refund. */

@@ -13,14 +13,28 @@ public interface PaymentProvider {
     private static final long serialVersionUID = 1;
 
     private final boolean isRefusal;
+    private final boolean isReplayed;
 
     /**
      * @param isRefusal true if the provider has understood the call, and will not do it. Otherwise
      *     the outcome is unknown
      */
     public Failure(String message, boolean isRefusal) {
+      this(message, isRefusal, false);
+    }
+
+    /**
+     * @param isReplayed true if the provider has stored this error under the call's idempotency
+     *     key, and repeats it for each call with that key
+     */
+    public Failure(String message, boolean isRefusal, boolean isReplayed) {
       super(message, null, false, false);
       this.isRefusal = isRefusal;
+      this.isReplayed = isReplayed;
+    }
+
+    public boolean isReplayed() {
+      return isReplayed;
     }
 
     public boolean isRefusal() {

@@ -149,13 +149,13 @@ public record PaymentRules(ForcedState state) {
     }
     for (ProviderStatus.Refunded made : said.refunds()) {
       Refund known = all.get(made.id());
+      Refund.State next = made.recordedState();
       if (known == null) {
-        all.put(
-            made.id(), new Refund(made.id(), made.pence(), made.state(), null, made.atMillis()));
+        all.put(made.id(), new Refund(made.id(), made.pence(), next, null, made.atMillis()));
       } else if (known.state() != Refund.State.BY_HAND) {
         all.put(
             made.id(),
-            new Refund(made.id(), made.pence(), made.state(), known.reason(), known.atMillis()));
+            new Refund(made.id(), made.pence(), next, known.reason(), known.atMillis()));
       }
     }
     return List.copyOf(all.values());
@@ -168,7 +168,10 @@ public record PaymentRules(ForcedState state) {
    */
   private static Set<String> stopped(Payment payment, ProviderStatus said) {
     List<ProviderStatus.Refunded> lacking =
-        said.refunds().stream().filter(made -> payment.refund(made.id()).isEmpty()).toList();
+        said.refunds().stream()
+            .filter(made -> payment.refund(made.id()).isEmpty())
+            .filter(made -> made.recordedState() != Refund.State.CANCELLED)
+            .toList();
     if (lacking.isEmpty() && said.stage() != ProviderStatus.Stage.RELEASED) {
       return Set.of();
     }

@@ -24,7 +24,7 @@ public record ProviderListPage(List<Line> lines, String next) {
    *
    * @param pence what is held or taken, whatever was refunded since; 0 in the other stages
    * @param refund null except in the list of refunds
-   * @param dispute as in {@link ProviderStatus}; null except in the list of disputes
+   * @param dispute null except in the list of disputes
    */
   public record Line(
       String orderId,
@@ -32,7 +32,7 @@ public record ProviderListPage(List<Line> lines, String next) {
       ProviderStatus.Stage stage,
       long pence,
       ProviderStatus.Refunded refund,
-      String dispute) {}
+      ProviderStatus.Dispute dispute) {}
 
   public ProviderListPage {
     lines = List.copyOf(lines);

@@ -1,6 +1,9 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The status of one checkout, as the payment provider reports it.
@@ -8,7 +11,8 @@ import java.util.List;
  * @param url the provider's page, while the customer can pay there; else null
  * @param paymentId null until the customer has tried to pay
  * @param refunds all of this payment, also those that somebody made at the provider
- * @param dispute the provider's word for the state of the customer's dispute; null if there is none
+ * @param dispute the provider's word for the state of the newest dispute; null if there is none
+ * @param disputes the oldest first. Empty if the status was read below level 7
  */
 public record ProviderStatus(
     String checkoutId,
@@ -17,7 +21,8 @@ public record ProviderStatus(
     String paymentId,
     long takenPence,
     List<Refunded> refunds,
-    String dispute) {
+    String dispute,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dispute> disputes) {
   public enum Stage {
     OPEN,
     HELD,
@@ -28,12 +33,112 @@ public record ProviderStatus(
 
   /**
    * @param id our id of the refund, or the provider's if it has none of ours
-   * @param state PENDING, DONE or FAILED
+   * @param state PENDING, DONE, FAILED or CANCELLED
+   * @param pendingReason the provider's word for why the refund is pending; null if it gives none,
+   *     and below level 7
    */
-  public record Refunded(String id, long pence, Refund.State state, long atMillis) {}
+  public record Refunded(
+      String id,
+      long pence,
+      Refund.State state,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String pendingReason) {
+    /** The pending reason of a refund that waits for money in the restaurant's account. */
+    public static final String INSUFFICIENT_FUNDS = "insufficient_funds";
+
+    public Refunded(String id, long pence, Refund.State state, long atMillis) {
+      this(id, pence, state, atMillis, null);
+    }
+
+    /** Whether the customer has got this money, or is going to. */
+    public boolean movesMoney() {
+      return state == Refund.State.PENDING || state == Refund.State.DONE;
+    }
+
+    /**
+     * The state that the payment record gives this refund. The customer has a right to an automatic
+     * refund, so it stays owed if somebody cancels it.
+     */
+    Refund.State recordedState() {
+      return state == Refund.State.CANCELLED && id.startsWith(Refund.AUTOMATIC)
+          ? Refund.State.FAILED
+          : state;
+    }
+
+    /** As members of this feature level can read it. */
+    Refunded atLevel(int level) {
+      if (level >= FeatureLevel.SEVENTH) {
+        return this;
+      }
+      return new Refunded(
+          id, pence, state == Refund.State.CANCELLED ? Refund.State.FAILED : state, atMillis);
+    }
+  }
+
+  /**
+   * A customer's dispute, or an inquiry by the customer's bank.
+   *
+   * @param pence can be less or more than was taken
+   * @param status the provider's word for its state
+   * @param atMillis when the dispute or inquiry began
+   */
+  public record Dispute(String id, long pence, String status, long atMillis) {
+    /** Whether the bank has the money, for now or for good. An inquiry takes none. */
+    public boolean withdrawsMoney() {
+      return !status.startsWith("warning_") && needsAttention();
+    }
+
+    /** False once the dispute has ended without a loss for the restaurant. */
+    boolean needsAttention() {
+      return !Set.of("won", "warning_closed", "prevented").contains(status);
+    }
+  }
 
   public ProviderStatus {
     refunds = List.copyOf(refunds);
+    disputes = disputes == null ? List.of() : List.copyOf(disputes);
+  }
+
+  public ProviderStatus(
+      String checkoutId,
+      Stage stage,
+      String url,
+      String paymentId,
+      long takenPence,
+      List<Refunded> refunds,
+      String dispute) {
+    this(checkoutId, stage, url, paymentId, takenPence, refunds, dispute, List.of());
+  }
+
+  /** The status of a payment that has been captured. */
+  public static ProviderStatus taken(
+      String checkoutId,
+      String paymentId,
+      long pence,
+      List<Refunded> refunds,
+      List<Dispute> disputes) {
+    String newest = disputes.isEmpty() ? null : disputes.get(disputes.size() - 1).status();
+    return new ProviderStatus(
+        checkoutId, Stage.TAKEN, null, paymentId, pence, refunds, newest, disputes);
+  }
+
+  /**
+   * The disputes. A status from below level 7 knows only the state of the newest, so that dispute
+   * has no id, the time 0, and the whole payment as its amount.
+   */
+  public List<Dispute> knownDisputes() {
+    return dispute != null && disputes.isEmpty()
+        ? List.of(new Dispute(null, takenPence, dispute, 0))
+        : disputes;
+  }
+
+  /** As members of this feature level can read it. */
+  ProviderStatus atLevel(int level) {
+    if (level >= FeatureLevel.SEVENTH) {
+      return this;
+    }
+    List<Refunded> readable = refunds.stream().map(made -> made.atLevel(level)).toList();
+    return new ProviderStatus(checkoutId, stage, url, paymentId, takenPence, readable, dispute);
   }
 
   boolean has(Refund refund) {

@@ -25,7 +25,12 @@ public record Refund(String id, long pence, State state, String reason, long atM
     /** The provider has refused it, or could not pay it out. The restaurant owes the money. */
     FAILED,
     /** The restaurant says that it has given the money back itself. */
-    BY_HAND
+    BY_HAND,
+    /**
+     * Somebody has cancelled it at the provider, so no money went back and none is owed. Only at
+     * level 7. API v1 shows it as STOPPED.
+     */
+    CANCELLED
   }
 
   public Refund in(State next) {
@@ -39,6 +44,6 @@ public record Refund(String id, long pence, State state, String reason, long atM
 
   /** A failed refund counts too, so that nobody repays it twice. */
   public long countedPence() {
-    return state == State.STOPPED ? 0 : pence;
+    return state == State.STOPPED || state == State.CANCELLED ? 0 : pence;
   }
 }

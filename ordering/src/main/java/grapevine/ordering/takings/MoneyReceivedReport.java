@@ -148,7 +148,7 @@ public record MoneyReceivedReport(
         case BY_HAND -> byHandPence += refund.pence();
         case WANTED, PENDING -> underWayPence += refund.pence();
         case FAILED -> owedPence += refund.pence();
-        case STOPPED -> {}
+        case STOPPED, CANCELLED -> {}
       }
     }
 

@@ -18,6 +18,16 @@ class InMemoryPaymentProviderTest {
     assertThat(provider.ledger()).hasSize(1);
   }
 
+  @Test
+  void a_capture_below_the_minimum_is_refused() throws PaymentProvider.Failure {
+    InMemoryPaymentProvider provider = new InMemoryPaymentProvider(() -> 0);
+    ProviderStatus page = provider.open(checkout(1_000), "open");
+    provider.pay(page.checkoutId());
+
+    assertThatThrownBy(() -> provider.take(checkout(1_000), page, 29, "take"))
+        .hasMessageContaining("too small");
+  }
+
   private static CheckoutParameters checkout(long pence) {
     return new CheckoutParameters("order", "", pence, "Pies", "https://order.example.org", 0, 0);
   }

@@ -112,9 +112,13 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /** Otherwise somebody refunds it again, or nobody repays it. */
   private void checkShown(Refunded made, Order order) {
     Refund.State shown = shown(made.id(), order);
-    if (made.state() == Refund.State.FAILED) {
+    if (!made.movesMoney()) {
+      // Below level 7, a cancelled refund is shown as a failed one.
+      boolean mayBeVoid = made.state() == Refund.State.CANCELLED && !isAutomatic(made);
       require(
-          shown == Refund.State.FAILED || purchase.isRepaid(made.id()),
+          shown == Refund.State.FAILED
+              || purchase.isRepaid(made.id())
+              || (mayBeVoid && shown == Refund.State.STOPPED),
           LOST,
           made + " is shown as " + shown);
     } else {
@@ -128,7 +132,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /** What the customer is without, and nobody is told to give back. */
   private long keptPence(Order order) {
     long refunded =
-        made().filter(made -> made.state() != Refund.State.FAILED).mapToLong(Refunded::pence).sum();
+        made().filter(Refunded::movesMoney).mapToLong(Refunded::pence).sum();
     long repaid =
         order.payment().refunds().stream()
             .filter(shown -> shown.state() == Refund.State.BY_HAND && purchase.isRepaid(shown.id()))

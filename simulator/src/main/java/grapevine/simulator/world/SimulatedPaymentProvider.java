@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * A simulated payment provider: {@link InMemoryPaymentProvider} behind an unreliable network. The
  * simulated provider drops requests and responses, stores errors, hangs, and executes requests long
  * after their callers have timed out. At the simulated provider, authorizations expire, refunds
- * fail, and idempotency keys are forgotten.
+ * fail or are cancelled, and idempotency keys are forgotten.
  */
 public final class SimulatedPaymentProvider {
   private static final long DELAY_MICROS = 3 * VirtualTimeScheduler.MILLI;
@@ -178,13 +178,17 @@ public final class SimulatedPaymentProvider {
 
   private void endLater(ProviderStatus taken, Refund refund) {
     boolean fails = random.chance(0.15);
+    Refund.State failure =
+        random.fork("cancel " + taken.checkoutId() + refund.id()).chance(0.4)
+            ? Refund.State.CANCELLED
+            : Refund.State.FAILED;
     after(
         random.around(LATE_MICROS / 2),
         () -> {
           // Nobody asks about a payment that is finished, so this event must not be lost.
           isFailingARefund = fails;
           model.endRefund(
-              taken.checkoutId(), refund.id(), fails ? Refund.State.FAILED : Refund.State.DONE);
+              taken.checkoutId(), refund.id(), fails ? failure : Refund.State.DONE);
           isFailingARefund = false;
         });
   }

@@ -48,7 +48,12 @@ record StripeEventApi(
 
   /** Disputes, and refunds that were made in the dashboard, do not name their order. */
   private static final Set<String> WITHOUT_ORDER =
-      Set.of("charge.dispute.created", "charge.dispute.closed", "refund.failed");
+      Set.of(
+          "charge.dispute.created",
+          "charge.dispute.updated",
+          "charge.dispute.closed",
+          "refund.updated",
+          "refund.failed");
 
   void addTo(Router router) {
     router.bindFile("receiveStripeEvent", BYTES_MAX, this::answer);

@@ -19,6 +19,7 @@ import grapevine.ordering.payments.InMemoryPaymentProvider.Fault;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderListPage;
+import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.Refund;
@@ -43,7 +44,7 @@ class PaymentProblemsApiTest {
   private static final String ACCOUNT = "acct_demo";
   private static final long PENCE = 2035;
 
-  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd(OnlinePayments.ACCESS);
 
   /** By the name of a method: what the provider does in its place. */
   private final Map<String, Trouble> troubles = new TreeMap<>();
@@ -192,6 +193,119 @@ class PaymentProblemsApiTest {
     assertThat(boss.post(ALL + "/tick-off", tickOfFirst()).refusal()).isEqualTo("403 NOT_ALLOWED");
     done(owner().post("/v1/orders/" + id + "/refunds/" + refund + "/repaid", ""));
     assertThat(kinds(boss, ALL)).isEmpty();
+  }
+
+  @Test
+  void a_refund_that_is_cancelled_at_the_provider_is_not_owed_and_can_be_made_anew() {
+    String id = taken();
+    provider.endRefund(checkoutId(id), refund(id, PENCE), Refund.State.CANCELLED);
+
+    compare();
+
+    JsonNode order = done(ann.get("/v1/orders/" + id));
+    assertThat(order.has("owedPence")).isFalse();
+    assertThat(order.at("/payment/refunds/0/state").asText()).isEqualTo("STOPPED");
+    assertThat(kinds(boss, ALL)).isEmpty();
+    refund(id, 300);
+    assertThat(payments.book(id).refundablePence()).isEqualTo(PENCE - 300);
+    compare();
+    assertThat(last().path("differences")).isEmpty();
+  }
+
+  @Test
+  void a_cancelled_refund_of_the_dashboard_stops_no_other() {
+    String id = taken();
+    provider.refundAtProvider(checkoutId(id), PENCE);
+    provider.endRefund(checkoutId(id), "re_1", Refund.State.CANCELLED);
+
+    refund(id, 300);
+
+    assertThat(payments.book(id).refunds())
+        .extracting(Refund::state)
+        .containsExactly(Refund.State.DONE, Refund.State.CANCELLED);
+  }
+
+  @Test
+  void an_automatic_refund_that_is_cancelled_stays_owed_and_is_not_made_again() {
+    String id = taken();
+    frontEnd.cluster().make(new PayAtDoor(id, PaymentMethod.CASH, frontEnd.nowMillis()));
+    payments.run();
+    provider.endRefund(checkoutId(id), "auto-1", Refund.State.CANCELLED);
+
+    compare();
+
+    assertThat(kinds(boss, ALL)).contains("OWED");
+    assertThat(payments.statement(id).refunds()).hasSize(1);
+    done(owner().post("/v1/orders/" + id + "/refunds/auto-1/repaid", ""));
+    compare();
+    assertThat(last().path("differences")).isEmpty();
+  }
+
+  @Test
+  void a_refund_that_waits_for_funds_is_a_case_until_it_is_made() {
+    String id = taken();
+    provider.nextWrite(Fault.REFUND_PENDING);
+    String refund = refund(id, 300);
+    assertThat(kinds(owner(), OWN)).containsExactly("REFUND_PENDING");
+
+    provider.endRefund(checkoutId(id), refund, Refund.State.DONE);
+    pass(Duration.ofHours(1));
+
+    assertThat(kinds(owner(), OWN)).isEmpty();
+  }
+
+  @Test
+  void each_dispute_is_a_case_with_its_own_amount() {
+    String id = taken();
+    long now = frontEnd.nowMillis();
+    provider.dispute(checkoutId(id), new Dispute("dp_1", 600, "lost", now));
+    provider.dispute(checkoutId(id), new Dispute("dp_2", 250, "needs_response", now));
+    compare();
+    assertThat(done(boss.get(ALL)).findValuesAsText("id"))
+        .containsExactly("DISPUTE/lost/600", "DISPUTE/needs_response/250");
+
+    provider.dispute(checkoutId(id), new Dispute("dp_2", 250, "lost", now));
+    compare();
+    assertThat(done(boss.get(ALL)).findValuesAsText("id")).containsExactly("DISPUTE/lost/850");
+    compare();
+    assertThat(last().path("differences")).isEmpty();
+  }
+
+  @Test
+  void an_inquiry_that_becomes_a_dispute_is_noticed_at_its_event() {
+    String id = taken();
+    long now = frontEnd.nowMillis();
+    provider.dispute(checkoutId(id), new Dispute("dp_1", PENCE, "warning_needs_response", now));
+    compare();
+
+    provider.dispute(checkoutId(id), new Dispute("dp_1", PENCE, "needs_response", now));
+    sendWithoutOrder("charge.dispute.updated");
+
+    assertThat(done(boss.get(ALL)).findValuesAsText("about")).containsExactly("needs_response");
+  }
+
+  @Test
+  void a_refund_of_the_dashboard_that_is_cancelled_is_noticed_at_its_event() {
+    String id = taken();
+    provider.refundAtProvider(checkoutId(id), 300);
+    compare();
+
+    provider.endRefund(checkoutId(id), "re_1", Refund.State.CANCELLED);
+    sendWithoutOrder("refund.updated");
+
+    assertThat(payments.book(id).refundablePence()).isEqualTo(PENCE);
+  }
+
+  @Test
+  void errors_stored_for_the_opening_of_a_page_do_not_leave_the_order_without_one() {
+    provider.nextWrite(Fault.ERROR_BEFORE);
+    String id = payments.waiting(ann);
+    provider.nextWrite(Fault.ERROR_AFTER);
+    pass(Duration.ofSeconds(1));
+    pass(Duration.ofSeconds(2));
+
+    assertThat(done(ann.get("/v1/orders/" + id)).at("/payment/url").asText())
+        .isEqualTo("https://pay.invalid/cs_2");
   }
 
   @Test
@@ -411,6 +525,13 @@ class PaymentProblemsApiTest {
 
   private void compare() {
     done(boss.post(COMPARISONS, "{'account':'" + ACCOUNT + "'}"));
+    payments.run();
+    finishRun();
+  }
+
+  private void sendWithoutOrder(String type) {
+    String event = "{\"id\":\"evt_1\",\"type\":\"%s\",\"account\":\"%s\"}".formatted(type, ACCOUNT);
+    done(OnlinePayments.send(frontEnd, event, OnlinePayments.SECRET));
     payments.run();
     finishRun();
   }

@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What a till is told of orders that are paid online. Nobody sends here, so all deliveries wait.
@@ -57,8 +59,9 @@ class MoneyEventsTest {
     assertThat(types()).containsOnlyOnce("order.payment_released");
   }
 
-  @Test
-  void a_refund_at_the_provider_and_its_failure_are_announced_once_each() {
+  @ParameterizedTest
+  @EnumSource(names = {"FAILED", "CANCELLED"})
+  void a_refund_at_the_provider_and_its_failure_are_announced_once_each(Refund.State end) {
     String id = payments.held(ann);
     owner.work(id, "accept", "prepare", "ready");
     payments.run();
@@ -67,7 +70,7 @@ class MoneyEventsTest {
     payments.ask(id);
     payments
         .provider()
-        .endRefund(checkout, payments.book(id).refunds().get(0).id(), Refund.State.FAILED);
+        .endRefund(checkout, payments.book(id).refunds().get(0).id(), end);
     payments.ask(id);
     payments.ask(id);
 

@@ -587,7 +587,8 @@ paths:
       tags: [kitchen]
       summary: Get a restaurant's takings for up to 366 days (owner, managers, operators)
       description: >-
-        After a restart, the first report on a busy year can be slow.
+        A refund or an operator's correction counts on its own day, where a correction can make a figure negative. Those from below feature level 7
+        count on the day of their order. After a restart, the first report on a busy year can be slow.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
@@ -602,6 +603,107 @@ paths:
         '403': {$ref: '#/components/responses/NotAllowed'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/ledger':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listLedgerEntries
+      tags: [kitchen]
+      summary: List a restaurant's ledger entries for up to 366 days (owner, managers, operators)
+      description: >-
+        The oldest entry comes first, and the entries add up to `ledger.totals` of the takings. A page covers at most 31 days, so continue until
+        `nextCursor` is null, even after an empty page.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'},
+        {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}, {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: A page of entries.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LedgerEntries'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/hand-ins':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: handInCash
+      tags: [kitchen]
+      summary: Record cash that a driver has handed in (owner, managers, operators)
+      description: >-
+        The amount moves from what the driver owes to the till. This request works without a majority of the replica managers. The driver must have
+        collected money for the restaurant in the 31 days up to `day`.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HandInRequest'}
+            example: {driverId: cat, pence: 2035}
+      responses:
+        '200':
+          description: The takings of the day.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Takings'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/cash-ups':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: cashUpDay
+      tags: [kitchen]
+      summary: Cash up a business day (owner, managers, operators)
+      description: >-
+        The day keeps its `ledger.totals` from now on, and a cash-up cannot be undone. If the day's entries change later, one ADJUSTMENT takes the
+        difference off the day, and another adds it to the next day that is not cashed up. Both adjustments follow further changes until that day is
+        cashed up too. If the next 31 days are all cashed up, a further change stays on its own day. Repeating the request returns 200 and changes
+        nothing. It needs a majority of the replica managers.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CashUpRequest'}
+            example: {day: '2026-11-20', countedCashPence: 41250}
+      responses:
+        '200':
+          description: The takings of the day.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Takings'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/CashedUp'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/broadcasts':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
@@ -1914,6 +2016,27 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Receipt'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/credit-notes':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listCreditNotes
+      tags: [orders]
+      summary: List an order's credit notes, and what can still be refunded (its customer and restaurant, operators)
+      x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
+      responses:
+        '200':
+          description: One credit note for each refund that is made or owed, the oldest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CreditNotes'}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -5266,7 +5389,13 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [REFUND_TOO_LARGE]}}}]}}}
+        {properties: {code: {enum: [REFUND_TOO_LARGE, REFUND_CONFLICT]}}}]}}}
+    CashedUp:
+      description: The day is already cashed up, with a different count.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ALREADY_CASHED_UP]}}}]}}}
     NoSuchRefund:
       description: There is no such order, or it has no such failed refund.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -6487,7 +6616,9 @@ components:
     MoneyTaken:
       type: object
       additionalProperties: false
-      description: The money received and refunded for the period's orders, including orders that are open or were never completed
+      description: >-
+        The money received for the period's orders, including orders that are open or were never completed, and the period's refunds in their
+        current states
       required: [ways, toCardsPence, byHandPence, leftPence, underWayPence, owedPence, overpaidPence, unpaidPence, drivers]
       properties:
         ways:
@@ -6656,13 +6787,14 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         from: {type: string, format: date}
         to: {type: string, format: date}
-        orders: {type: integer, minimum: 0, description: The number of completed orders. Only completed orders are included in the totals}
-        totalPence: {type: integer, minimum: 0}
-        tipPence: {type: integer, minimum: 0}
-        deliveryFeePence: {type: integer, minimum: 0}
-        serviceFeePence: {type: integer, minimum: 0, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
-        discountPence: {type: integer, minimum: 0}
+        orders: {type: integer, description: The number of completed orders. Only completed orders are included in the totals}
+        totalPence: {type: integer}
+        tipPence: {type: integer}
+        deliveryFeePence: {type: integer}
+        serviceFeePence: {type: integer, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
+        discountPence: {type: integer}
         open: {type: integer, minimum: 0, description: 'Orders that are not finished yet'}
+        ledger: {$ref: '#/components/schemas/LedgerReport', description: 'Absent below feature level 7'}
         money: {$ref: '#/components/schemas/MoneyTaken', description: 'Absent below feature level 6'}
         lost: {type: integer, minimum: 0, description: 'Orders that expired, or were rejected, cancelled or not delivered'}
         services:
@@ -6718,13 +6850,204 @@ components:
       required: [method]
       properties:
         method: {enum: [CASH, CARD_AT_DOOR]}
+    LedgerRate:
+      type: object
+      additionalProperties: false
+      required: [rate, grossPence, netPence, taxPence]
+      properties: {rate: {$ref: '#/components/schemas/VatPercent'}, grossPence: {type: integer}, netPence: {type: integer}, taxPence: {type: integer}}
+    LedgerPayment:
+      type: object
+      additionalProperties: false
+      required: [way, pence]
+      properties:
+        way: {$ref: '#/components/schemas/Way',
+          description: 'Never UNPAID. A refund that the restaurant pays itself has the way of the payment at the door, or else AT_DOOR'}
+        driverId: {type: string,
+          description: 'The driver who holds the money; `others` after the first 1,000. Absent if the restaurant or Stripe holds it'}
+        pence: {type: integer, description: Negative for money that went out}
+    LedgerAmounts:
+      type: object
+      additionalProperties: false
+      description: >-
+        Signed amounts that balance. `grossPence` is the sum of the `rates`, `unratedPence` and `tipPence`. It is also the sum of the `payments` and
+        `outstandingPence`.
+      required: [grossPence, taxPence, rates, unratedPence, tipPence, payments, outstandingPence]
+      properties:
+        grossPence: {type: integer, description: 'What was sold, with tax and tips. Negative for what was taken back'}
+        taxPence: {type: integer}
+        rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'}, description: The highest rate comes first}
+        unratedPence: {type: integer, description: Food and fees that have no stated rate}
+        tipPence: {type: integer, description: Tips are outside tax}
+        payments: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}}
+        outstandingPence: {type: integer,
+          description: 'Positive if the restaurant lacks money, as after a dispute. Negative if it owes money, as after a failed refund'}
+    LedgerEntryKind:
+      enum: [SALE, SHORTENING, PAYMENT, CORRECTION, CANCELLATION, REFUND, REFUND_FAILED, REFUND_REPAID, REFUND_CANCELLED, DISPUTE, DISPUTE_WON,
+        CASH_HANDED_IN, ADJUSTMENT]
+      description: >-
+        SALE: an order as it was placed, once it is completed or its card is charged. SHORTENING: the kitchen removed dishes. PAYMENT: a card was
+        charged, or money was collected at the door. These three have the time at which the order reached the kitchen. CORRECTION: an operator
+        removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
+        cancelled a completed order. REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
+        that money came back, and is owed. REFUND_REPAID: it was paid after all. REFUND_CANCELLED: the refund is neither paid nor owed. DISPUTE and
+        DISPUTE_WON: a bank took money back, or returned it; the sale and its tax stay. ADJUSTMENT: see `cashUpDay`. Whatever happened below feature
+        level 7 has the time of its sale.
+    LedgerEntry:
+      type: object
+      additionalProperties: false
+      required: [id, kind, at, day, amounts]
+      properties:
+        id: {type: string}
+        kind: {$ref: '#/components/schemas/LedgerEntryKind'}
+        at: {$ref: '#/components/schemas/Time'}
+        day: {type: string, format: date, description: The business day on which the entry counts}
+        orderId: {$ref: '#/components/schemas/Id', description: Absent for CASH_HANDED_IN and ADJUSTMENT}
+        orderNumber: {type: string}
+        refundId: {$ref: '#/components/schemas/Id'}
+        adjustedDay: {type: string, format: date, description: The cashed-up day that an ADJUSTMENT is for}
+        amounts: {$ref: '#/components/schemas/LedgerAmounts'}
+    LedgerEntries:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/LedgerEntry'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    LedgerReport:
+      type: object
+      additionalProperties: false
+      description: The sums of the period's ledger entries
+      required: [totals, ways, cashInTillPence, drivers, kinds, days, hours]
+      properties:
+        totals: {$ref: '#/components/schemas/LedgerAmounts', description: '`grossPence` is the net takings: sales less refunds and corrections'}
+        ways: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}, description: 'The money by payment method, after refunds'}
+        cashInTillPence: {type: integer,
+          description: 'Cash that was collected at the counter or handed in by drivers, less refunds in cash. It excludes AT_DOOR and any float'}
+        drivers:
+          type: array
+          description: The drivers who hold money from this period
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, owesPence, notStatedPence]
+            properties:
+              id: {type: string}
+              name: {type: string}
+              owesPence: {type: integer, description: 'Cash collected, less cash handed in'}
+              notStatedPence: {type: integer, description: 'Collected at the door, but not recorded as cash or card'}
+        kinds:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, entries, grossPence, paidPence]
+            properties: {kind: {$ref: '#/components/schemas/LedgerEntryKind'}, entries: {type: integer}, grossPence: {type: integer},
+              paidPence: {type: integer, description: The sum of the entries' payments}}
+        days:
+          type: array
+          description: The days that have entries or are cashed up, the oldest first
+          items:
+            type: object
+            additionalProperties: false
+            required: [day, totals, cashInTillPence]
+            properties:
+              day: {type: string, format: date}
+              totals: {$ref: '#/components/schemas/LedgerAmounts', description: Has one payment for each method}
+              cashInTillPence: {type: integer}
+              cashedUpAt: {$ref: '#/components/schemas/Time'}
+              countedCashPence: {$ref: '#/components/schemas/Pence'}
+        hours:
+          type: array
+          description: The hours of the day, in London, in which something was sold or taken back. Adjustments are left out
+          items:
+            type: object
+            additionalProperties: false
+            required: [hour, sales, grossPence]
+            properties: {hour: {type: integer, minimum: 0, maximum: 23}, sales: {type: integer}, grossPence: {type: integer}}
+    HandInRequest:
+      type: object
+      additionalProperties: false
+      required: [driverId, pence]
+      properties:
+        driverId: {$ref: '#/components/schemas/Id'}
+        pence: {type: integer, minimum: -10000000, maximum: 10000000, description: Not 0. A negative amount takes back a mistake}
+        day: {type: [string, 'null'], format: date, description: 'The business day that the cash is for, up to 366 days ago. The default is today'}
+    CashUpRequest:
+      type: object
+      additionalProperties: false
+      required: [day]
+      properties:
+        day: {type: string, format: date, description: Today or one of the 366 business days before it}
+        countedCashPence: {type: [integer, 'null'], minimum: 0, maximum: 10000000, description: 'The cash in the till, without the float'}
+    CreditNotes:
+      type: object
+      additionalProperties: false
+      required: [items, refundablePence, overpaidPence, refundableLines]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/CreditNote'}}
+        refundablePence: {$ref: '#/components/schemas/Pence'}
+        overpaidPence: {$ref: '#/components/schemas/Pence',
+          description: The part that is owed because of a correction. It has to be refunded before any line}
+        refundableLines:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [line, quantity, pence]
+            properties:
+              line: {type: integer, minimum: 0}
+              quantity: {type: integer, minimum: 1}
+              pence: {$ref: '#/components/schemas/Pence',
+                description: 'For the whole quantity, less its share of the discount and of earlier refunds by amount'}
+    CreditNote:
+      type: object
+      additionalProperties: false
+      description: '`totalPence` is the sum of the `rates`, `unratedPence`, `tipPence` and `overpaidPence`'
+      required: [number, orderId, refundId, state, at, day, seller, lines, totalPence, taxPence, rates, unratedPence, tipPence, overpaidPence]
+      properties:
+        number: {type: string, description: "The order's number, and the count of the refund"}
+        orderId: {$ref: '#/components/schemas/Id'}
+        refundId: {$ref: '#/components/schemas/Id'}
+        state: {enum: [WANTED, PENDING, DONE, FAILED, BY_HAND]}
+        at: {$ref: '#/components/schemas/Time'}
+        day: {type: string, format: date, description: The business day on which the refund counts}
+        reason: {type: string}
+        seller:
+          type: object
+          additionalProperties: false
+          required: [name]
+          properties: {name: {type: string}, address: {type: string}, vatNumber: {type: string}}
+        lines:
+          type: array
+          description: Empty for a refund by amount
+          items:
+            type: object
+            additionalProperties: false
+            required: [line, name, quantity]
+            properties: {line: {type: integer}, name: {type: string}, quantity: {type: integer, minimum: 1}}
+        totalPence: {$ref: '#/components/schemas/Pence'}
+        taxPence: {type: integer}
+        rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'},
+          description: 'Positive, unless a correction has moved an earlier refund to another rate'}
+        unratedPence: {type: integer}
+        tipPence: {type: integer}
+        overpaidPence: {$ref: '#/components/schemas/Pence', description: 'Money that was never due, and so has no tax'}
     RefundRequest:
       type: object
       additionalProperties: false
       required: [reason]
       properties:
         pence: {type: [integer, 'null'], minimum: 1, maximum: 10000000,
-          description: The amount to refund. Null or absent means the whole refundable amount}
+          description: 'The amount to refund, which is shared over what is left of the order. Without `pence` and `lines`, all is refunded'}
+        lines:
+          type: [array, 'null']
+          maxItems: 50
+          description: The dishes to refund instead of an amount, at the prices in `refundableLines` of `listCreditNotes`
+          items:
+            type: object
+            additionalProperties: false
+            required: [line, quantity]
+            properties: {line: {type: integer, minimum: 0, maximum: 49}, quantity: {type: integer, minimum: 1, maximum: 99}}
         reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}],
           description: 'The reason for the refund, which is shown to the customer'}
     OrderPayment:
@@ -7204,7 +7527,7 @@ components:
         orders: {type: integer, minimum: 0, maximum: 1000}
         moreOrders: {type: boolean, description: Whether there are more orders than were counted}
     DeedKind:
-      enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
+      enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
@@ -7248,6 +7571,7 @@ components:
             lines: {type: array, maxItems: 50, items: {type: object}, description: The remaining `quantity` of each `line`}
             role: {$ref: '#/components/schemas/Role'}
             job: {$ref: '#/components/schemas/Job'}
+            day: {type: string, format: date, description: The day that was cashed up}
             erasureId: {$ref: '#/components/schemas/Id'}
             months: {type: integer, minimum: 1, description: The retention period}
             changes:
@@ -8110,7 +8434,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
-        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
+        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ALREADY_CASHED_UP, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
         MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,

@@ -1,16 +1,21 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.OrderBillingTerms;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.outbox.Batch;
 import grapevine.ordering.outbox.EndAction;
@@ -27,6 +32,7 @@ import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.RecordReconciliation;
 import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.ResolvePaymentIssue;
 import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
@@ -34,6 +40,10 @@ import grapevine.ordering.registry.OutboxTriggers;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListRange;
+import grapevine.ordering.takings.CashUp;
+import grapevine.ordering.takings.CashUpDay;
+import grapevine.ordering.takings.HandInCash;
+import grapevine.ordering.takings.LedgerAmounts;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +74,7 @@ final class PaymentKinds {
     all.put(RefreshPayment.class, (some, call) -> new RefreshPayment(order(some), some.millis()));
     all.put(
         MarkRefundRepaid.class,
-        (some, call) -> new MarkRefundRepaid(order(some), some.pick(REFUNDS)));
+        (some, call) -> new MarkRefundRepaid(order(some), some.pick(REFUNDS), some.chance(0.5) ? Long.valueOf(some.millis()) : null));
     all.put(
         RecordPaymentIssue.class,
         (some, call) ->
@@ -99,7 +109,35 @@ final class PaymentKinds {
                 some.chance(0.5) ? PENCE : 0,
                 ActorRole.RESTAURANT,
                 some.text(),
-                some.millis()));
+                some.millis(),
+                some.chance(0.7)
+                    ? null
+                    : new RefundOrder.ByLine(List.of(new RefundedLine(0, 1)), some.below(2))));
+    all.put(CorrectSale.class, (some, call) -> correction(some, call));
+    all.put(
+        HandInCash.class,
+        (some, call) ->
+            new HandInCash(
+                RESTAURANT, some.pick(Universe.ACCOUNTS), some.below(500), "a0", some.millis()));
+    all.put(
+        CashUpDay.class,
+        (some, call) ->
+            new CashUpDay(
+                RESTAURANT,
+                BusinessDay.at(Universe.NOW).plus(-some.below(2)).date().toString(),
+                new CashUp(LedgerAmounts.ZERO, List.of(), (long) some.below(2), some.millis())));
+  }
+
+  private static Operation correction(Universe some, CallId call) {
+    List<RemoveOrderItems.RemainingQuantity> left =
+        List.of(new RemoveOrderItems.RemainingQuantity(0, some.below(2)));
+    return new CorrectSale(
+        Hash128.of(call).hex(),
+        RESTAURANT,
+        some.chance(0.5)
+            ? new RemoveOrderItems(order(some), left, some.text(), some.millis(), true)
+            : new OrderCommand(
+                order(some), null, ActorRole.OPERATOR, OrderCommandKind.CANCEL, "Fraud", some.millis()));
   }
 
   static OrderBillingTerms billing(Universe some) {

@@ -27,6 +27,7 @@ import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
 import grapevine.ordering.watch.ReadWatched;
@@ -53,6 +54,7 @@ final class SampleQueries {
     }
     Universe.RESTAURANTS.forEach(restaurant -> addOfRestaurant(restaurant, all));
     Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR)));
+    all.add(new LedgerQuery.GetCreditNotes(Universe.orderId(PaymentKinds.PAID), OPERATOR));
     all.add(new OrderQuery.GetQuote(basket(), Universe.NOW));
     Universe.ACCOUNTS.forEach(account -> addOfAccount(account, all));
     for (String name : Universe.NAMES) {
@@ -147,6 +149,10 @@ final class SampleQueries {
     all.add(new RestaurantQuery.GetVat(restaurant));
     all.add(new ShopQuery.GetShop(restaurant));
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
+    if (restaurant.equals(Universe.RESTAURANTS.get(0))) {
+      all.add(new LedgerQuery.ListLedgerEntries(restaurant, OPERATOR, today, 1, LIMIT, null, Universe.NOW));
+      all.add(new LedgerQuery.PrepareCashUp(restaurant, OPERATOR, today, Universe.NOW));
+    }
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, true));
     all.add(new AccountQuery.GetOwner(restaurant));

@@ -14,6 +14,7 @@ const KINDS = {
   APPROVAL_WITHDRAWN: ['Couriers rejected or blocked', ({account}) => ['blocked ', person(account), ' from public deliveries']],
   REFUND: ['Refunds', ({details, order, restaurant}) => [`refunded ${money(details.pence)} of `, orderLink(order), ' at ', place(restaurant)]],
   REFUND_REPAID: ['Failed refunds repaid', ({order}) => ['marked a failed refund of ', orderLink(order), ' as repaid']],
+  DAY_CASHED_UP: ['Days cashed up', ({details, restaurant}) => [`cashed up ${details.day} at `, place(restaurant)]],
   ORDER_CANCELLED: ['Completed orders cancelled', ({order}) => ['cancelled the completed ', orderLink(order)]],
   ORDER_SHORTENED: ['Items removed', ({order}) => ['removed items from the completed ', orderLink(order)]],
   RESET_LINK: ['Password reset links', ({account}) => ['created a password reset link for ', person(account)]],

@@ -12,6 +12,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.MailTokensAndHashes;
@@ -295,7 +296,12 @@ class EveryOperationTest {
     post(order + "/release", "", courier);
     post(order + "/claim", "", courier);
     post(order + "/pick-up", "", courier);
-    post(order + "/deliver", "", courier);
+    String driver = post(order + "/deliver", "", courier).text("courier");
+    post(RESTAURANT + "/hand-ins", "{\"driverId\":\"" + driver + "\",\"pence\":100}", owner);
+    String today = BusinessDay.at(frontEnd.nowMillis()).date().toString();
+    post(RESTAURANT + "/cash-ups", "{\"day\":\"" + today + "\"}", owner);
+    done(frontEnd.get(RESTAURANT + "/ledger", owner));
+    done(frontEnd.get(order + "/credit-notes", owner));
 
     HttpAnswer failed = post("/v1/orders", Basket.order());
     post(failed.header("Location") + "/claim", "", courier);

@@ -178,6 +178,11 @@ final class Scene {
           .cluster()
           .force(new IssueVoucher("ENDING" + number, 100, 1, null, null, FakeCluster.RESTAURANT));
     }
+    if (path.endsWith("/hand-ins") && !isRefused) {
+      String delivered = place(false);
+      frontEnd.cluster().claim(delivered, COURIER);
+      frontEnd.cluster().move(delivered, OrderStatus.COMPLETED);
+    }
     if (path.contains("{reviewId}") && !names.containsKey("reviewId")) {
       names.put("reviewId", review());
     }

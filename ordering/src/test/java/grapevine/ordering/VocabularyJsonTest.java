@@ -337,7 +337,7 @@ class VocabularyJsonTest {
         """
             .replace("PAID", PAID));
     assertReadsBack(
-        new MarkRefundRepaid(PAID, "f"),
+        new MarkRefundRepaid(PAID, "f", null),
         Operation.class,
         """
         {"op":"mark-repaid","orderId":"PAID","refundId":"f"}\

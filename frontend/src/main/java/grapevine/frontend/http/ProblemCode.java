@@ -108,6 +108,14 @@ public enum ProblemCode {
       409,
       "The refund is larger than the refundable amount",
       "Nothing was refunded. Request at most the amount in 'leftPence', with a new idempotency key."),
+  REFUND_CONFLICT(
+      409,
+      "The order's refunds have just changed",
+      "Nothing was refunded. Check what is left to refund, and try again with a new idempotency key."),
+  ALREADY_CASHED_UP(
+      409,
+      "This day is already cashed up, with a different count",
+      "Nothing was changed. Later changes to the day appear as adjustments."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
   CLAIM_LOST(
       409,

@@ -8,7 +8,6 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.GetContacts;
@@ -47,6 +46,7 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.takings.TakingsReader;
 import grapevine.ordering.vouchers.GetVoucher;
@@ -187,9 +187,15 @@ record QueryDispatcher(
               facts, new ReceiptReader(committed, orders, restaurants))
           .answer(asked);
     }
-    GetTakings get = (GetTakings) query;
-    return facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())
-        ? takings.answer(get)
-        : Permission.MANAGE.refusal();
+    if (query instanceof LedgerQuery.GetCreditNotes asked) {
+      return new ReceiptReader(committed, orders, restaurants).answer(asked);
+    }
+    if (query instanceof LedgerQuery.ListLedgerEntries asked) {
+      return takings.answer(asked);
+    }
+    if (query instanceof LedgerQuery.PrepareCashUp asked) {
+      return takings.answer(asked);
+    }
+    return takings.answer((GetTakings) query);
   }
 }

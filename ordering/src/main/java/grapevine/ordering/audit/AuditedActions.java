@@ -18,11 +18,13 @@ import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.AuditedAction.Kind;
 import grapevine.ordering.office.SettingChange;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.webhooks.SetAddressAllowlist;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import java.util.List;
@@ -32,9 +34,9 @@ import java.util.Set;
 
 /** Decides which operations are privileged actions, and what the audit log records for each. */
 public final class AuditedActions {
-  /** Only owners and operators can make these. */
+  /** Only owners and operators can make these, and managers can cash up. */
   private static final Set<Class<?>> ALWAYS =
-      Set.of(RefundOrder.class, MarkRefundRepaid.class, IssueLink.class);
+      Set.of(RefundOrder.class, MarkRefundRepaid.class, IssueLink.class, CashUpDay.class);
 
   /** Of these, others can make only some, and only for themselves. */
   private static final Set<Class<?>> BY_OPERATORS =
@@ -46,6 +48,7 @@ public final class AuditedActions {
           ChangeSettings.class,
           SetAddressAllowlist.class,
           RequestErasure.class,
+          CorrectSale.class,
           OrderCommand.class,
           RemoveOrderItems.class);
 
@@ -92,7 +95,13 @@ public final class AuditedActions {
     if (operation instanceof RequestErasure ask) {
       return when(before.get(Erasure.key(ask.id())).isEmpty(), erasure(ask));
     }
-    return ofOrder(operation);
+    if (operation instanceof CashUpDay cashUp) {
+      return when(
+          before.get(cashUp.key()).isEmpty(),
+          AuditedAction.of(Kind.DAY_CASHED_UP, null, cashUp.restaurantId(), null)
+              .with("day", cashUp.day()));
+    }
+    return ofOrder(operation instanceof CorrectSale correct ? correct.event() : operation);
   }
 
   private static Optional<AuditedAction> approval(ApproveCourier approve, ForcedState before) {

@@ -57,7 +57,7 @@ public record AuditedOperation(String entryId, String by, long atMillis, Operati
 
   @Override
   public Operation wrapped() {
-    return operation;
+    return forced().map(ForcedOperation::wrapped).orElse(operation);
   }
 
   @Override

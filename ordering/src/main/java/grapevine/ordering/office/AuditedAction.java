@@ -27,6 +27,7 @@ public record AuditedAction(
     APPROVAL_WITHDRAWN,
     REFUND,
     REFUND_REPAID,
+    DAY_CASHED_UP,
     ORDER_CANCELLED,
     ORDER_SHORTENED,
     RESET_LINK,

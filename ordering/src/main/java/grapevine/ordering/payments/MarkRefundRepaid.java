@@ -1,5 +1,7 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
@@ -8,11 +10,20 @@ import grapevine.ordering.ForcedState;
 
 /**
  * Forced update: records that the restaurant has paid the customer directly after a refund failed.
+ *
+ * @param atMillis null, and then not written, below feature level 7
  */
-public record MarkRefundRepaid(String orderId, String refundId) implements ForcedOperation {
+public record MarkRefundRepaid(
+    String orderId, String refundId, @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis)
+    implements ForcedOperation {
   public MarkRefundRepaid {
     DerivedIds.requireOrderId(orderId);
     Bounds.required("refundId", refundId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return atMillis == null ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
   }
 
   @Override

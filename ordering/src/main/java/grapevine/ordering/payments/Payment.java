@@ -110,6 +110,20 @@ public record Payment(
     return Math.max(0, takePence() - refundedPence(any -> true));
   }
 
+  /** What customers' banks have taken back, for now or for good. */
+  long disputedPence() {
+    return statement == null
+        ? 0
+        : statement.knownDisputes().stream()
+            .filter(ProviderStatus.Dispute::withdrawsMoney)
+            .mapToLong(ProviderStatus.Dispute::pence)
+            .sum();
+  }
+
+  public boolean hasRefundsOrDisputes() {
+    return !refunds.isEmpty() || (statement != null && statement.dispute() != null);
+  }
+
   Optional<Refund> refund(String id) {
     return refunds.stream().filter(refund -> refund.id().equals(id)).findFirst();
   }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -200,8 +201,14 @@ public record PaymentRules(ForcedState state) {
    *
    * @param atDoorPence what the customer has paid at the door. The restaurant gives that back
    *     itself
+   * @param lines what the refund is for; empty for a refund by amount
    */
-  public ForcedResult refund(String orderId, String restaurantId, Refund wanted, long atDoorPence) {
+  public ForcedResult refund(
+      String orderId,
+      String restaurantId,
+      Refund wanted,
+      long atDoorPence,
+      List<RefundedLine> lines) {
     Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
     boolean isOnline = payment.coveredPence() > 0 && payment.takePence() > 0;
     long left =
@@ -212,10 +219,10 @@ public record PaymentRules(ForcedState state) {
       return new ForcedResult.RefundTooLarge(
           payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left));
     }
+    Payment after = payment.plus(isOnline ? wanted : wanted.in(Refund.State.BY_HAND));
+    keep(after, wanted.atMillis(), lines);
     if (isOnline) {
-      keepAndAct(payment.plus(wanted), wanted.atMillis());
-    } else {
-      keep(payment.plus(wanted.in(Refund.State.BY_HAND)), wanted.atMillis());
+      Action.want(after.task(), wanted.atMillis(), state);
     }
     return ForcedResult.DONE;
   }
@@ -232,7 +239,7 @@ public record PaymentRules(ForcedState state) {
     Refund owed = failed.get();
     List<Refund> refunds = new ArrayList<>(payment.get().refunds());
     refunds.replaceAll(refund -> refund.equals(owed) ? owed.in(Refund.State.BY_HAND) : refund);
-    keep(payment.get().with(refunds), owed.atMillis());
+    keep(payment.get().with(refunds), Objects.requireNonNullElse(mark.atMillis(), owed.atMillis()));
     return ForcedResult.DONE;
   }
 
@@ -253,6 +260,11 @@ public record PaymentRules(ForcedState state) {
   }
 
   private void keep(Payment payment, long atMillis) {
+    keep(payment, atMillis, List.of());
+  }
+
+  private void keep(Payment payment, long atMillis, List<RefundedLine> lines) {
+    MoneyJournal.follow(payment, atMillis, lines, state);
     new PaymentIssueRules(state).follow(find(payment.orderId()), payment, atMillis);
     state.keep(Payment.key(payment.orderId()), payment);
   }

@@ -22,6 +22,8 @@ import grapevine.ordering.restaurants.RestaurantOperationTypes;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.shops.ShopOperationTypes;
+import grapevine.ordering.takings.CashUpDay;
+import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.webhooks.WebhookOperationTypes;
@@ -55,6 +57,7 @@ public final class AllOperations implements OperationTypes.Provider {
             MessageOperationTypes.TYPES,
             ErasureOperationTypes.TYPES,
             List.of(WriteReview.TYPE, AnswerReview.TYPE),
+            List.of(HandInCash.TYPE, CashUpDay.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
                 new OperationType("issue-voucher", IssueVoucher.class),

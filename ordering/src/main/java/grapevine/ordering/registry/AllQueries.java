@@ -17,6 +17,7 @@ import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
 import grapevine.ordering.watch.ReadWatched;
@@ -41,6 +42,7 @@ public final class AllQueries implements Query.Declarations {
         ListVouchers.class,
         GetTakings.class,
         GetReceipt.class,
+        LedgerQuery.class,
         MailQuery.class,
         Settings.class,
         WebhookQuery.class,

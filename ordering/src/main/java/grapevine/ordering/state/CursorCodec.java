@@ -15,6 +15,7 @@ public final class CursorCodec {
   private static final short MAGIC = 0x6f31;
   private static final int POSITION_BYTES = Short.BYTES + 3 * Long.BYTES;
   private static final String VOUCHER_TAG = "v";
+  private static final String LEDGER_TAG = "l";
   private static final char SCAN_SEPARATOR = '.';
 
   /**
@@ -104,6 +105,21 @@ public final class CursorCodec {
     }
     return new ScanPosition(
         cursor.substring(cut + 1), cut == 0 ? null : decode(cursor.substring(0, cut)));
+  }
+
+  /** A position in a list of ledger entries. */
+  public record LedgerPosition(long atMillis, String entryId) {}
+
+  public static String encodeLedger(LedgerPosition position) {
+    return LEDGER_TAG + position.atMillis() + SCAN_SEPARATOR + position.entryId();
+  }
+
+  public static LedgerPosition decodeLedger(String cursor) {
+    String[] parts = withoutTag(LEDGER_TAG, cursor).split("\\.", 2);
+    if (parts.length < 2 || !parts[0].matches("-?[0-9]{1,15}")) {
+      throw new Refused();
+    }
+    return new LedgerPosition(Long.parseLong(parts[0]), parts[1]);
   }
 
   /** For the restaurant search, whose position is a text. */

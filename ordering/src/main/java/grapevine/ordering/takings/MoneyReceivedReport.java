@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The money received for a set of orders, whatever their status. The report can be reconciled with
@@ -72,7 +73,8 @@ public record MoneyReceivedReport(
 
   public static MoneyReceivedReport of(Order order) {
     Sum sum = new Sum();
-    sum.add(order);
+    sum.addPayments(order);
+    sum.addRefunds(order, any -> true);
     return sum.money();
   }
 
@@ -108,12 +110,15 @@ public record MoneyReceivedReport(
     private long overpaidPence;
     private long unpaidPence;
 
-    void add(Order order) {
+    void addRefunds(Order order, Predicate<OrderPayment.Refunded> counts) {
+      if (order.payment() != null) {
+        order.payment().refunds().stream().filter(counts).forEach(this::count);
+      }
+    }
+
+    void addPayments(Order order) {
       ReportedPaymentMethod.paidFor(order)
           .forEach((way, pence) -> count(new MethodTotal(way, 1, pence)));
-      if (order.payment() != null) {
-        order.payment().refunds().forEach(this::count);
-      }
       overpaidPence += order.overpaidPence();
       unpaidPence += order.unpaidPence();
       // A later correction of the order takes nothing out of the driver's pocket.

@@ -20,14 +20,34 @@ public record ReceiptReader(
 
   public Answer answer(GetReceipt get) throws CommittedState.Outdated {
     Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());
+    Optional<Answer> refusal = refusal(part);
+    return refusal.isPresent() ? refusal.get() : new GetReceipt.FoundReceipt(of(part.orElseThrow()));
+  }
+
+  public Answer answer(LedgerQuery.GetCreditNotes get) throws CommittedState.Outdated {
+    Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());
+    Optional<Answer> refusal = refusal(part);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    OrderLedger ledger = OrderLedger.read(part.orElseThrow().found(), committed);
+    return new LedgerQuery.FoundCreditNotes(
+        CreditNote.of(ledger, of(part.orElseThrow())), ledger.refundable());
+  }
+
+  private static Optional<Answer> refusal(Optional<OrderQueryHandler.OrderWithRoles> part) {
     if (part.isEmpty()) {
-      return OrderQueryHandler.unknown();
+      return Optional.of(OrderQueryHandler.unknown());
     }
-    if (part.get().view() == OrderFieldVisibility.COURIER) {
-      return new Answer.Invalid(
-          "NOT_ALLOWED", "", "Only the customer and the restaurant can see the receipt.");
-    }
-    return new GetReceipt.FoundReceipt(of(part.get().view().show(part.get().found().order())));
+    return part.get().view() == OrderFieldVisibility.COURIER
+        ? Optional.of(
+            new Answer.Invalid(
+                "NOT_ALLOWED", "", "Only the customer and the restaurant can see the receipt."))
+        : Optional.empty();
+  }
+
+  private Receipt of(OrderQueryHandler.OrderWithRoles part) throws CommittedState.Outdated {
+    return of(part.view().show(part.found().order()));
   }
 
   /** For a caller who has checked who may see it. */

@@ -3,8 +3,10 @@ package grapevine.ordering.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
 import java.util.ArrayList;
@@ -16,7 +18,8 @@ import java.util.TreeMap;
 
 /**
  * A restaurant's sales over a period. The sales figures include only completed orders, except for
- * the field {@code money}.
+ * {@code money} and {@code ledger}. A correction counts on its own day, where it can make a figure
+ * negative.
  *
  * @param serviceFeePence null, and then not written, below feature level 6
  * @param open orders that are not finished yet
@@ -24,6 +27,7 @@ import java.util.TreeMap;
  * @param services one entry for each service with completed orders
  * @param dishes the dish that was sold most comes first
  * @param money null, and then not written, below feature level 6
+ * @param ledger null, and then not written, below feature level 7
  */
 public record Takings(
     int orders,
@@ -38,12 +42,14 @@ public record Takings(
     List<FulfilmentTotal> services,
     List<Dish> dishes,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        MoneyReceivedReport money) {
+        MoneyReceivedReport money,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        LedgerReport ledger) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
   public static final Takings NONE =
-      new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of(), MoneyReceivedReport.NONE);
+      new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of(), MoneyReceivedReport.NONE, LedgerReport.NONE);
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);
@@ -67,13 +73,13 @@ public record Takings(
       long quantity,
       long totalPence) {
     /** The texts are shared, because the takings of many days are remembered. */
-    private static Dish of(QuotedLine line) {
+    private static Dish of(QuotedLine line, int sign) {
       return new Dish(
           line.itemId().intern(),
           line.name().intern(),
           line.heading(),
-          line.quantity(),
-          line.linePence());
+          (long) sign * line.quantity(),
+          sign * line.linePence());
     }
 
     private String key() {
@@ -104,10 +110,10 @@ public record Takings(
 
   /** The same with the first dishes only. */
   public Takings withTop(int count) {
-    return with(dishes.subList(0, Math.min(count, dishes.size())), money);
+    return with(dishes.subList(0, Math.min(count, dishes.size())), money, ledger);
   }
 
-  Takings with(List<Dish> newDishes, MoneyReceivedReport newMoney) {
+  Takings with(List<Dish> newDishes, MoneyReceivedReport newMoney, LedgerReport newLedger) {
     return new Takings(
         orders,
         totalPence,
@@ -119,7 +125,8 @@ public record Takings(
         lost,
         services,
         newDishes,
-        newMoney);
+        newMoney,
+        newLedger);
   }
 
   /**
@@ -130,7 +137,9 @@ public record Takings(
     private final Map<FulfilmentType, long[]> services = new EnumMap<>(FulfilmentType.class);
     private final Map<String, Dish> dishes = new TreeMap<>();
     private final MoneyReceivedReport.Sum money = new MoneyReceivedReport.Sum();
+    private final LedgerReport.Sum ledger = new LedgerReport.Sum();
     private boolean isMoneyKnown = true;
+    private boolean isLedgerKnown = true;
     private long tipPence;
     private long deliveryFeePence;
     private Long serviceFeePence = 0L;
@@ -138,25 +147,27 @@ public record Takings(
     private int open;
     private int lost;
 
-    public Sum add(Order order, OrderStatus status) {
-      money.add(order);
-      if (status != OrderStatus.COMPLETED) {
-        lost += status.isFinal() ? 1 : 0;
-        open += status.isFinal() ? 0 : 1;
-        return this;
+    /** Adds what an order of this day or an earlier one contributes to the day. */
+    void add(OrderLedger order, BusinessDay day) {
+      money.addRefunds(order.found().order(), refund -> order.countsOn(day, refund));
+      if (order.day().equals(day)) {
+        money.addPayments(order.found().order());
+        count(order.atEndOf(day), 1);
+      } else if (order.isCorrectedOn(day)) {
+        count(order.atEndOf(day), 1);
+        count(order.atEndOf(day.plus(-1)), -1);
       }
-      tipPence += order.tipPence();
-      deliveryFeePence += order.deliveryFeePence();
-      addServiceFees(order.serviceFeePence());
-      discountPence += order.discountPence();
-      count(order.service(), 1, order.totalPence());
-      order.lines().stream().filter(line -> line.quantity() > 0).map(Dish::of).forEach(this::count);
-      return this;
+    }
+
+    void add(LedgerEntry entry) {
+      ledger.add(entry);
     }
 
     public Sum add(Takings other) {
       isMoneyKnown &= other.money != null;
       money.add(other.money == null ? MoneyReceivedReport.NONE : other.money);
+      isLedgerKnown &= other.ledger != null;
+      ledger.add(other.ledger == null ? LedgerReport.NONE : other.ledger);
       open += other.open;
       lost += other.lost;
       tipPence += other.tipPence;
@@ -173,6 +184,24 @@ public record Takings(
           pence == null || serviceFeePence == null ? null : Long.valueOf(serviceFeePence + pence);
     }
 
+    private void count(OrderReader.Found found, int sign) {
+      OrderStatus status = found.exactStatus();
+      if (status != OrderStatus.COMPLETED) {
+        lost += status.isFinal() ? sign : 0;
+        open += status.isFinal() ? 0 : sign;
+        return;
+      }
+      Order order = found.order();
+      tipPence += sign * order.tipPence();
+      deliveryFeePence += sign * order.deliveryFeePence();
+      addServiceFees(sign * order.serviceFeePence());
+      discountPence += sign * order.discountPence();
+      count(order.service(), sign, sign * order.totalPence());
+      order.lines().stream()
+          .filter(line -> line.quantity() > 0)
+          .forEach(line -> count(Dish.of(line, sign)));
+    }
+
     private void count(Dish sold) {
       dishes.merge(sold.key(), sold, Dish::plus);
     }
@@ -187,7 +216,9 @@ public record Takings(
       List<FulfilmentTotal> byService = new ArrayList<>();
       services.forEach(
           (service, sum) -> byService.add(new FulfilmentTotal(service, (int) sum[0], sum[1])));
+      byService.removeIf(total -> total.orders == 0 && total.totalPence == 0);
       List<Dish> sold = new ArrayList<>(dishes.values());
+      sold.removeIf(dish -> dish.quantity == 0 && dish.totalPence == 0);
       sold.sort(MOST_SOLD);
       return new Takings(
           byService.stream().mapToInt(FulfilmentTotal::orders).sum(),
@@ -200,7 +231,8 @@ public record Takings(
           lost,
           byService,
           sold.subList(0, Math.min(DISHES_MAX, sold.size())),
-          isMoneyKnown ? money.money() : null);
+          isMoneyKnown ? money.money() : null,
+          isLedgerKnown ? ledger.report() : null);
     }
   }
 }

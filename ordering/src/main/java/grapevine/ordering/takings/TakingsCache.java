@@ -13,14 +13,13 @@ public final class TakingsCache {
   /** About 400,000 orders. */
   private static final int BYTES_MAX = 56 << 20;
 
-  /** For a dish or a driver. */
+  /** For a dish, a driver or another row of a report. */
   private static final int LINE_BYTES = 80;
 
   private record Day(String restaurantId, BusinessDay date) {}
 
   private final ReadCache<Day, Takings> days =
-      ReadCache.of(
-          BYTES_MAX, day -> LINE_BYTES * (day.dishes().size() + day.money().drivers().size()));
+      ReadCache.of(BYTES_MAX, TakingsCache::bytesOf);
   private final TakingsPrefetch ahead = new TakingsPrefetch();
 
   /** The days to read before anybody asks for them. */
@@ -31,6 +30,12 @@ public final class TakingsCache {
   /** Whether more days would soon displace others. */
   boolean isFull() {
     return days.bytes() > 0.9 * BYTES_MAX;
+  }
+
+  private static int bytesOf(Takings day) {
+    LedgerReport ledger = day.ledger();
+    int ofLedger = ledger.totals().payments().size() + ledger.kinds().size() + ledger.hours().size();
+    return LINE_BYTES * (day.dishes().size() + day.money().drivers().size() + ofLedger);
   }
 
   Takings get(

@@ -2,47 +2,130 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.BusinessDay;
-import grapevine.ordering.IndexKeys;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.CursorCodec;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** Adds up a restaurant's orders. Only the orders of the requested days are read. */
+/** Answers the queries about a restaurant's takings and ledger entries, day by day. */
 public record TakingsReader(
     CommittedState committed, OrderReader orders, FactReader facts, TakingsCache memory) {
-  private static final int ROWS_AT_ONCE = 500;
-
-  /** The first page is short, because many days have few orders or none. */
-  private static final int FIRST_ROWS = 4;
+  private static final Comparator<CursorCodec.LedgerPosition> OLDEST_FIRST =
+      Comparator.comparingLong(CursorCodec.LedgerPosition::atMillis)
+          .thenComparing(CursorCodec.LedgerPosition::entryId);
 
   public Answer answer(GetTakings get) throws CommittedState.Outdated {
+    if (!facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())) {
+      return Permission.MANAGE.refusal();
+    }
     looks(get.restaurantId(), get.atMillis());
     Takings.Sum sum = new Takings.Sum();
+    LateAdjustments late = adjustments(get.restaurantId(), get.atMillis());
     BusinessDay first = new BusinessDay(LocalDate.parse(get.from()));
     for (int i = get.days() - 1; i >= 0; i--) {
-      sum.add(ofDay(get.restaurantId(), first.plus(i), get.atMillis()));
+      BusinessDay day = first.plus(i);
+      Takings own = ofDay(get.restaurantId(), day, get.atMillis());
+      LedgerReport.Sum ledger = new LedgerReport.Sum().add(own.ledger());
+      late.entries(day, own.ledger().totals()).forEach(ledger::add);
+      sum.add(own.with(own.dishes(), own.money(), ledger.asDay(day, late.cashUp(day)).report()));
     }
     return new GetTakings.FoundTakings(withNames(sum.takings()));
+  }
+
+  public Answer answer(LedgerQuery.ListLedgerEntries list) throws CommittedState.Outdated {
+    if (!facts.permits(list.viewer(), Permission.MANAGE, list.restaurantId())) {
+      return Permission.MANAGE.refusal();
+    }
+    BusinessDay first = new BusinessDay(LocalDate.parse(list.from()));
+    long endMillis = first.plus(list.days()).startMillis();
+    CursorCodec.LedgerPosition after = startOf(first);
+    if (list.cursor() != null) {
+      after = Collections.max(List.of(after, CursorCodec.decodeLedger(list.cursor())), OLDEST_FIRST);
+    }
+    LateAdjustments late = adjustments(list.restaurantId(), list.atMillis());
+    List<LedgerEntry> page = new ArrayList<>();
+    BusinessDay day = BusinessDay.at(after.atMillis());
+    for (int read = 0; day.startMillis() < endMillis; read++, day = day.plus(1)) {
+      if (read == GetTakings.DAYS_MAX) {
+        return found(page, startOf(day));
+      }
+      for (LedgerEntry entry : entries(list.restaurantId(), day, late)) {
+        if (OLDEST_FIRST.compare(positionOf(entry), after) > 0) {
+          if (page.size() == list.limit()) {
+            return found(page, after);
+          }
+          page.add(entry);
+          after = positionOf(entry);
+        }
+      }
+    }
+    return new LedgerQuery.FoundLedgerEntries(new LedgerQuery.Page(page, null));
+  }
+
+  public Answer answer(LedgerQuery.PrepareCashUp prepare) throws CommittedState.Outdated {
+    if (!facts.permits(prepare.viewer(), Permission.MANAGE, prepare.restaurantId())) {
+      return Permission.MANAGE.refusal();
+    }
+    BusinessDay day = new BusinessDay(LocalDate.parse(prepare.day()));
+    return new LedgerQuery.PreparedCashUp(
+        ofDay(prepare.restaurantId(), day, prepare.atMillis()).ledger().totals(),
+        adjustments(prepare.restaurantId(), prepare.atMillis()).arriving(day));
+  }
+
+  private LateAdjustments adjustments(String restaurantId, long nowMillis) {
+    return new LateAdjustments(
+        committed, restaurantId, day -> ofDay(restaurantId, day, nowMillis).ledger().totals());
+  }
+
+  private List<LedgerEntry> entries(String restaurantId, BusinessDay day, LateAdjustments late)
+      throws CommittedState.Outdated {
+    List<LedgerEntry> entries = new DayReader(committed, orders, restaurantId, day).entries();
+    LedgerAmounts.Sum own = new LedgerAmounts.Sum();
+    entries.forEach(entry -> own.add(entry.amounts(), 1));
+    entries.addAll(late.entries(day, own.amounts()));
+    Map<CursorCodec.LedgerPosition, LedgerEntry> sorted = new TreeMap<>(OLDEST_FIRST);
+    entries.forEach(entry -> sorted.put(positionOf(entry), entry));
+    return List.copyOf(sorted.values());
+  }
+
+  private static CursorCodec.LedgerPosition startOf(BusinessDay day) {
+    return new CursorCodec.LedgerPosition(day.startMillis(), "");
+  }
+
+  private static CursorCodec.LedgerPosition positionOf(LedgerEntry entry) {
+    return new CursorCodec.LedgerPosition(entry.atMillis(), entry.id());
+  }
+
+  private static Answer found(List<LedgerEntry> page, CursorCodec.LedgerPosition next) {
+    return new LedgerQuery.FoundLedgerEntries(
+        new LedgerQuery.Page(page, CursorCodec.encodeLedger(next)));
   }
 
   /** Names are not remembered, because an account can be deleted. */
   private Takings withNames(Takings takings) throws CommittedState.Outdated {
     List<MoneyReceivedReport.Driver> named = new ArrayList<>();
     for (MoneyReceivedReport.Driver driver : takings.money().drivers()) {
-      Optional<Account> account =
-          driver.id() == null ? Optional.empty() : facts.account(driver.id());
-      named.add(driver.called(account.map(Account::name).orElse(null)));
+      named.add(driver.called(nameOf(driver.id())));
     }
-    return takings.with(takings.dishes(), takings.money().with(named));
+    LedgerReport.Sum ledger = new LedgerReport.Sum().add(takings.ledger());
+    for (LedgerReport.Driver driver : takings.ledger().drivers()) {
+      ledger.name(driver.id(), nameOf(driver.id()));
+    }
+    return takings.with(takings.dishes(), takings.money().with(named), ledger.report());
+  }
+
+  private String nameOf(String accountId) throws CommittedState.Outdated {
+    return accountId == null ? null : facts.account(accountId).map(Account::name).orElse(null);
   }
 
   /** A restaurant looks at its orders, so it may soon ask for its takings. */
@@ -62,35 +145,7 @@ public record TakingsReader(
 
   private Takings ofDay(String restaurantId, BusinessDay day, long nowMillis)
       throws CommittedState.Outdated {
-    return memory.get(restaurantId, day, nowMillis, committed, () -> read(restaurantId, day));
-  }
-
-  private Takings read(String restaurantId, BusinessDay day) throws CommittedState.Outdated {
-    Takings.Sum sum = new Takings.Sum();
-    ListCursor at = ListCursor.endOf(day.endMillis() - 1);
-    for (int limit = FIRST_ROWS; ; limit = Math.min(2 * limit, ROWS_AT_ONCE)) {
-      List<OperationRow> rows = rows(restaurantId, at, limit);
-      for (OperationRow row : rows) {
-        if (row.indexEntry().atMillis() < day.startMillis()) {
-          return sum.takings();
-        }
-        orders
-            .of(row, Optional.empty())
-            // Two restaurants can have the same fingerprint.
-            .filter(found -> found.order().restaurantId().equals(restaurantId))
-            .filter(found -> !found.paying().isHidden())
-            .ifPresent(found -> sum.add(found.order(), found.exactStatus()));
-        at = ListCursor.at(row);
-      }
-      if (rows.size() < limit) {
-        return sum.takings();
-      }
-    }
-  }
-
-  private List<OperationRow> rows(String restaurantId, ListCursor after, int limit)
-      throws CommittedState.Outdated {
-    return committed.newest(
-        RowIndex.AUDIENCE, IndexKeys.ofRestaurant(restaurantId), OperationKind.ORDER, after, limit);
+    DayReader reader = new DayReader(committed, orders, restaurantId, day);
+    return memory.get(restaurantId, day, nowMillis, committed, reader::takings);
   }
 }

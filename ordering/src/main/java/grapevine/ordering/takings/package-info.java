@@ -1,2 +1,2 @@
-/** Restaurants' sales reports by business day, and receipts. */
+/** Restaurants' books: ledger entries, takings by business day, receipts and credit notes. */
 package grapevine.ordering.takings;

@@ -40,7 +40,7 @@ class PersonalKindsTest {
   private static final String WITHOUT_TESTABLE_HASH =
       """
       use-link hand-over change-password request-reset batch end-action admit-mail note-kept-back
-      drop-subscription tell end-reset-links save-cursor
+      drop-subscription tell end-reset-links save-cursor correct-sale
       """;
 
   /** Ids, amounts, open data, and what businesses say of themselves. And the wish for no mail. */
@@ -50,6 +50,7 @@ class PersonalKindsTest {
       start-telling take-action announce stop-mail note-export
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
       ask-provider compare-now follow-order mark-repaid note-case note-comparison note-statement
+      hand-in-cash cash-up-day
       tick-off issue-voucher end-voucher change-settings raise-level retire-process
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions
       area-wanted area-loaded ratings-wanted ratings-loaded postcode-wanted postcode-resolved
@@ -71,7 +72,7 @@ class PersonalKindsTest {
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
-      delivered last-batch
+      delivered last-batch journal journal-day cash-up
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

@@ -111,8 +111,8 @@ class PaymentRulesTest {
 
   @Test
   void what_was_paid_at_the_door_goes_back_by_hand() {
-    rules.refund(ORDER, "r", new Refund("a", 700, State.WANTED, "Cold", 1), 1000);
-    assertThat(rules.refund(ORDER, "r", new Refund("b", 301, State.WANTED, "Cold", 1), 1000))
+    rules.refund(ORDER, "r", new Refund("a", 700, State.WANTED, "Cold", 1), 1000, List.of());
+    assertThat(rules.refund(ORDER, "r", new Refund("b", 301, State.WANTED, "Cold", 1), 1000, List.of()))
         .isEqualTo(new ForcedResult.RefundTooLarge(300));
     rules.ask(new RefreshPayment(ORDER, 1));
     assertThat(refunds()).containsExactly("a 700 BY_HAND");
@@ -158,7 +158,7 @@ class PaymentRulesTest {
     take();
     rules.follow(
         new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
-    rules.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000);
+    rules.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000, List.of());
 
     tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
     tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
@@ -172,12 +172,12 @@ class PaymentRulesTest {
   void a_failed_refund_is_not_made_again_and_stays_repaid() {
     take();
     refund("a", 2000);
-    assertThat(rules.repaid(new MarkRefundRepaid(ORDER, "a"))).isEqualTo(ForcedResult.SUPERSEDED);
+    assertThat(rules.repaid(new MarkRefundRepaid(ORDER, "a", null))).isEqualTo(ForcedResult.SUPERSEDED);
     Refunded failed = new Refunded("a", 2000, State.FAILED, 1);
     tell(Stage.TAKEN, failed);
     assertThat(book().refundablePence()).isZero();
 
-    rules.repaid(new MarkRefundRepaid(ORDER, "a"));
+    rules.repaid(new MarkRefundRepaid(ORDER, "a", null));
     tell(Stage.TAKEN, failed);
     assertThat(refunds()).containsExactly("a 2000 BY_HAND");
   }
@@ -233,7 +233,7 @@ class PaymentRulesTest {
   }
 
   private ForcedResult refund(String id, long pence) {
-    return rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 0);
+    return rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 0, List.of());
   }
 
   private List<String> refunds() {

@@ -14,7 +14,7 @@ class TakingsSumTest {
             .mapToObj(n -> new Takings.Dish("d" + n, "Dish " + n, null, 1, 100))
             .toList();
     return new Takings(
-        1, dishes * 100L + 50, 0, 0, serviceFeePence, 0, 0, 0, List.of(), sold, null);
+        1, dishes * 100L + 50, 0, 0, serviceFeePence, 0, 0, 0, List.of(), sold, null, null);
   }
 
   private static Long serviceFees(Takings one, Takings other) {

@@ -130,7 +130,7 @@ final class RefundingOwner {
     workload
         .beside(owner)
         .force(
-            new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId)),
+            new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId, null)),
             result -> {});
   }
 

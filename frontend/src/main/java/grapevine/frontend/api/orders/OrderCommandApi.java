@@ -20,6 +20,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.CommandAuthorization;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -171,7 +172,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             endsDelivery ? found.order().courier() : null,
             (completes && found.order().isPaidOnline()) ? true : null);
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
-    return send(call, command.kind.word(), command.body.body(), facts, isCorrection)
+    return send(call, command.kind.word(), command.body.body(), facts, isCorrection ? found.order() : null)
         .thenCompose(
             durability -> {
               Order shown =
@@ -186,12 +187,14 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
 
   /**
    * Makes an event of an order, and gives its durability. A correction is forced, so that it gets
-   * its entry in the record of special rights.
+   * its entry in the audit log and its date in the books.
    *
    * @param word the last part of the request's path
+   * @param corrected the completed order that the event corrects; null for other events
    */
   static CompletableFuture<Integer> send(
-      ApiCallContext call, String word, Object body, Operation event, boolean isCorrection) {
+      ApiCallContext call, String word, Object body, Operation event, Order corrected) {
+    boolean isCorrection = corrected != null;
     Hash128 requestHash =
         DerivedIds.requestHash(
             OrderApi.pathOf(event.orderId()) + "/" + word,
@@ -199,7 +202,11 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
     if (!isCorrection) {
       return call.update(call.callId(), requestHash, event).thenApply(Acknowledged::durability);
     }
-    return call.force(call.callId(), requestHash, event)
+    Operation correction =
+        call.level() >= FeatureLevel.SEVENTH
+            ? new CorrectSale(call.callId().hex(), corrected.restaurantId(), event)
+            : event;
+    return call.force(call.callId(), requestHash, correction)
         .thenApply(
             ruled -> {
               ForcedCall.requireDone(ruled.result());

@@ -86,7 +86,7 @@ final class OrderItemRemovalApi {
     RemoveOrderItems facts =
         new RemoveOrderItems(
             order.id(), body.lines(), body.reason(), call.nowMillis(), isCorrection ? true : null);
-    return OrderCommandApi.send(call, "shorten", body, facts, isCorrection)
+    return OrderCommandApi.send(call, "shorten", body, facts, isCorrection ? order : null)
         .thenApply(
             durability ->
                 Reply.json(200, OrderResponse.changed(OrderFold.after(found, facts), durability)));

@@ -1,5 +1,7 @@
 package grapevine.frontend.api.payments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -24,6 +26,10 @@ import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.RefundedLine;
+import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.RefundableLine;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,10 +47,17 @@ record RefundApi(ClusterEndpointWrapper calls) {
   }
 
   /**
-   * @param pence null for all that is left
+   * @param pence null for all that is left, or for the price of the lines
+   * @param lines null, and then not part of the request's hash, for a refund by amount
    */
-  record RefundRequest(Long pence, String reason) {
+  record RefundRequest(
+      Long pence,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<RefundedLine> lines) {
     RefundRequest {
+      if (lines != null) {
+        lines = Bounds.list("lines", lines, Bounds.LINES);
+      }
       if (pence != null) {
         Bounds.number("pence", pence, 1, Bounds.PENCE);
       }
@@ -54,24 +67,90 @@ record RefundApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<Reply> refund(ApiCallContext call) {
     RefundRequest wish = call.body(RefundRequest.class);
+    if (wish.lines() != null && (wish.lines().isEmpty() || wish.pence() != null)) {
+      throw invalidLines("Give either pence or at least one line, not both.");
+    }
     return order(call)
         .thenCompose(
             order ->
-                call.force(
-                    call.callId(),
-                    call.requestHash(call.salted(wish)),
-                    toOperation(call, wish, order)))
+                wish.lines() == null
+                    ? CompletableFuture.completedFuture(
+                        toOperation(call, wish, order, wish.pence(), null))
+                    : byLine(call, wish, order))
+        .thenCompose(
+            refund -> call.force(call.callId(), call.requestHash(call.salted(wish)), refund))
         .thenCompose(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.RefundTooLarge large) {
                 throw tooLarge(large.leftPence());
+              }
+              if (ruled.result() instanceof ForcedResult.Superseded) {
+                throw ProblemCode.REFUND_CONFLICT.refused();
               }
               ForcedCall.requireDone(ruled.result());
               return OrderApi.changed(call);
             });
   }
 
-  private static RefundOrder toOperation(ApiCallContext call, RefundRequest wish, Order order) {
+  private static CompletableFuture<RefundOrder> byLine(
+      ApiCallContext call, RefundRequest wish, Order order) {
+    return call.whenOn(FeatureLevel.SEVENTH)
+        .thenCompose(ready -> call.ask(new LedgerQuery.GetCreditNotes(order.id(), call.viewer())))
+        .thenApply(
+            seen -> {
+              LedgerQuery.Refundable left = seen.answer().refundable();
+              String id = call.callId().hex();
+              // The first attempt of a retried request has used up the lines.
+              boolean isRetry =
+                  find(order, id).isPresent()
+                      || seen.answer().items().stream().anyMatch(it -> it.refundId().equals(id));
+              Long pence =
+                  isRetry || order.refundablePence() == 0 ? null : price(wish.lines(), left);
+              RefundOrder.ByLine lines = new RefundOrder.ByLine(wish.lines(), left.journalItems());
+              return toOperation(call, wish, order, pence, lines);
+            });
+  }
+
+  private static Long price(List<RefundedLine> lines, LedgerQuery.Refundable left) {
+    if (left.overpaidPence() > 0) {
+      throw refusal(
+          left.pence(),
+          "The customer is owed "
+              + Money.pounds(left.overpaidPence())
+              + " for a correction. That amount has to be refunded before any dish.");
+    }
+    if (lines.stream().map(RefundedLine::line).distinct().count() < lines.size()) {
+      throw invalidLines("Each line may appear only once.");
+    }
+    long pence = 0;
+    for (RefundedLine asked : lines) {
+      RefundableLine line =
+          left.lines().stream()
+              .filter(each -> each.line() == asked.line())
+              .findFirst()
+              .orElse(new RefundableLine(asked.line(), 0, 0));
+      if (asked.quantity() > line.quantity()) {
+        throw refusal(
+            left.pence(),
+            "Line " + asked.line() + " has " + line.quantity() + " left to refund. The first line is line 0.");
+      }
+      pence += line.priceOf(asked.quantity());
+    }
+    if (pence == 0) {
+      throw invalidLines("The customer has paid nothing for these dishes.");
+    }
+    return pence;
+  }
+
+  private static RequestRefused invalidLines(String detail) {
+    return ProblemCode.FIELD_INVALID.refusedAt("/lines", detail);
+  }
+
+  /**
+   * @param pence null for all that is left
+   */
+  private static RefundOrder toOperation(
+      ApiCallContext call, RefundRequest wish, Order order, Long pence, RefundOrder.ByLine lines) {
     String id = call.callId().hex();
     // A retry must get its first answer, although nothing may be left by now.
     long left = find(order, id).map(OrderPayment.Refunded::pence).orElseGet(order::refundablePence);
@@ -84,11 +163,12 @@ record RefundApi(ClusterEndpointWrapper calls) {
         order.id(),
         order.restaurantId(),
         id,
-        Objects.requireNonNullElse(wish.pence(), left),
+        Objects.requireNonNullElse(pence, left),
         order.collectedPence(),
         call.viewer().is(Role.OPERATOR) ? ActorRole.OPERATOR : ActorRole.RESTAURANT,
         wish.reason(),
-        call.nowMillis());
+        call.nowMillis(),
+        lines);
   }
 
   private static RequestRefused tooLarge(long leftPence) {
@@ -124,8 +204,9 @@ record RefundApi(ClusterEndpointWrapper calls) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
               }
               // It has no effect if somebody else was faster. The answer shows how things stand.
+              Long at = call.level() >= FeatureLevel.SEVENTH ? Long.valueOf(call.nowMillis()) : null;
               return call.force(
-                  call.callId(), call.requestHash(body), new MarkRefundRepaid(order.id(), id));
+                  call.callId(), call.requestHash(body), new MarkRefundRepaid(order.id(), id, at));
             })
         .thenCompose(ruled -> OrderApi.changed(call));
   }

@@ -57,14 +57,14 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
   }
 
   /** The requested date range, including its first and last day. */
-  private record Days(BusinessDay from, BusinessDay to) {
+  record Days(BusinessDay from, BusinessDay to) {
     int count() {
       return (int) (to.date().toEpochDay() - from.date().toEpochDay()) + 1;
     }
   }
 
   /** Today, if no days are named. One name means one day. */
-  private Days days(QueryParameters parameters, int most) {
+  Days days(QueryParameters parameters, int most) {
     BusinessDay today = BusinessDay.at(calls.nowMillis());
     BusinessDay to = day(parameters, "to", day(parameters, "from", today));
     Days days = new Days(day(parameters, "from", to), to);
@@ -157,7 +157,7 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
         .with("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
   }
 
-  private record ShownTakings(
+  record ShownTakings(
       String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {
     static ShownTakings of(String restaurantId, Days days, Takings all) {
       return new ShownTakings(

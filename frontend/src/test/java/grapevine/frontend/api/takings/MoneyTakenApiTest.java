@@ -108,6 +108,7 @@ class MoneyTakenApiTest {
         done(owner().post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'Cold'}"))
             .at("/payment/refunds/0/id")
             .asText();
+    daysLater();
     assertThat(money("underWayPence")).isEqualTo(500);
     assertThat(money("leftPence")).isEqualTo(2035);
     payments.run();
@@ -198,8 +199,10 @@ class MoneyTakenApiTest {
     return Person.account(frontEnd, "owner", Role.RESTAURANT);
   }
 
+  /** The period grows, because refunds and corrections count on their own day. */
   private void daysLater() {
     frontEnd.setClock(frontEnd.nowMillis() + TimeUnit.DAYS.toMillis(3));
+    day = day.split("&", -1)[0] + "&to=" + BusinessDay.at(frontEnd.nowMillis()).date();
   }
 
   private String place(PaymentMethod method) {

@@ -1,0 +1,201 @@
+package grapevine.frontend.api.takings;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Query;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.takings.CashUp;
+import grapevine.ordering.takings.CashUpDay;
+import grapevine.ordering.takings.CreditNote;
+import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.HandInCash;
+import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.RefundableLine;
+import grapevine.ordering.takings.Takings;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The ledger's endpoints: entries, credit notes, cash that drivers hand in, and cashing up. */
+public record LedgerApi(ClusterEndpointWrapper calls) {
+  public void addTo(Router router) {
+    router
+        .bind("listLedgerEntries", this::entries, "from", "to", "limit", "cursor")
+        .bind("listCreditNotes", calls.endpoint(LedgerApi::creditNotes))
+        .bind("handInCash", calls.write(this::handIn))
+        .bind("cashUpDay", calls.write(this::cashUp));
+  }
+
+  /**
+   * @param day null for today
+   */
+  record HandInRequest(String driverId, Long pence, String day) {
+    HandInRequest {
+      Bounds.required("driverId", driverId, Bounds.ID_CHARS);
+      Bounds.present("pence", pence);
+      Bounds.number("pence", pence, -Bounds.PENCE, Bounds.PENCE);
+      Bounds.optional("day", day, Bounds.NAME_CHARS);
+    }
+  }
+
+  /** The day is required, because a cash-up cannot be undone and today changes at 04:00. */
+  record CashUpRequest(String day, Long countedCashPence) {
+    CashUpRequest {
+      Bounds.required("day", day, Bounds.NAME_CHARS);
+      if (countedCashPence != null) {
+        Bounds.pence("countedCashPence", countedCashPence);
+      }
+    }
+  }
+
+  private record CreditNotes(
+      List<CreditNote> items,
+      long refundablePence,
+      long overpaidPence,
+      List<RefundableLine> refundableLines) {}
+
+  private CompletableFuture<Reply> entries(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    TakingsApi.Days days = new TakingsApi(calls).days(parameters, TakingsApi.DAYS_MAX);
+    int limit =
+        parameters.number("limit", Query.MAX_LIMIT, 1, LedgerQuery.ListLedgerEntries.LIMIT_MAX);
+    String cursor = Paging.cursor(parameters);
+    String restaurantId = PathIds.restaurant(request);
+    return calls.answer(
+        request,
+        call -> {
+          CallerPermissions.requireAccount(call);
+          LedgerQuery.ListLedgerEntries query =
+              new LedgerQuery.ListLedgerEntries(
+                  restaurantId,
+                  call.viewer(),
+                  days.from().date().toString(),
+                  days.count(),
+                  limit,
+                  cursor,
+                  call.nowMillis());
+          return call.whenOn(FeatureLevel.SEVENTH)
+              .thenCompose(ready -> call.show(query, LedgerQuery.FoundLedgerEntries::page));
+        });
+  }
+
+  private static CompletableFuture<Reply> creditNotes(ApiCallContext call) {
+    LedgerQuery.GetCreditNotes query =
+        new LedgerQuery.GetCreditNotes(PathIds.order(call.request()), call.viewer());
+    return call.whenOn(FeatureLevel.SEVENTH)
+        .thenCompose(
+            ready ->
+                call.show(
+                    query,
+                    found ->
+                        new CreditNotes(
+                            found.items(),
+                            found.refundable().pence(),
+                            found.refundable().overpaidPence(),
+                            found.refundable().lines())));
+  }
+
+  private CompletableFuture<Reply> handIn(ApiCallContext call) {
+    HandInRequest body = call.body(HandInRequest.class);
+    if (body.pence() == 0) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/pence", "pence must not be 0.");
+    }
+    String restaurantId = PathIds.restaurant(call.request());
+    String by = CallerPermissions.requireAccount(call);
+    BusinessDay day = day(body.day(), call.nowMillis());
+    long atMillis = Math.min(call.nowMillis(), day.endMillis() - 1);
+    String from = day.plus(1 - GetTakings.DAYS_MAX).date().toString();
+    GetTakings month =
+        new GetTakings(restaurantId, call.viewer(), from, GetTakings.DAYS_MAX, call.nowMillis());
+    // The query also checks the caller's permission.
+    return call.whenOn(FeatureLevel.SEVENTH)
+        .thenCompose(ready -> call.ask(month))
+        .thenCompose(
+            seen -> {
+              requireDriver(seen.answer().takings(), body.driverId());
+              return call.update(
+                  body, new HandInCash(restaurantId, body.driverId(), body.pence(), by, atMillis));
+            })
+        .thenCompose(done -> takings(call, restaurantId, day));
+  }
+
+  private static void requireDriver(Takings month, String driverId) {
+    if (month.money().drivers().stream().noneMatch(driver -> driverId.equals(driver.id()))) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/driverId",
+          "This driver has collected no money for the restaurant in the "
+              + GetTakings.DAYS_MAX
+              + " days up to this day. Use an id from the takings.");
+    }
+  }
+
+  private CompletableFuture<Reply> cashUp(ApiCallContext call) {
+    CashUpRequest body = call.body(CashUpRequest.class);
+    String restaurantId = PathIds.restaurant(call.request());
+    CallerPermissions.requireAccount(call);
+    long now = call.nowMillis();
+    BusinessDay day = day(body.day(), now);
+    String name = day.date().toString();
+    return call.whenOn(FeatureLevel.SEVENTH)
+        .thenCompose(
+            ready -> call.ask(new LedgerQuery.PrepareCashUp(restaurantId, call.viewer(), name, now)))
+        .thenCompose(
+            seen -> {
+              LedgerQuery.PreparedCashUp totals = seen.answer();
+              CashUp cashUp =
+                  new CashUp(totals.amounts(), totals.adjustments(), body.countedCashPence(), now);
+              return call.force(
+                  call.callId(), call.requestHash(body), new CashUpDay(restaurantId, name, cashUp));
+            })
+        .thenCompose(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.Superseded) {
+                throw ProblemCode.ALREADY_CASHED_UP.refused();
+              }
+              ForcedCall.requireDone(ruled.result());
+              return takings(call, restaurantId, day);
+            });
+  }
+
+  private static BusinessDay day(String text, long nowMillis) {
+    BusinessDay today = BusinessDay.at(nowMillis);
+    BusinessDay day;
+    try {
+      day = text == null ? today : new BusinessDay(Rfc3339.toDate(text.strip()));
+    } catch (DateTimeParseException e) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/day", "day must be a date like 2026-12-24.");
+    }
+    if (day.date().isAfter(today.date())
+        || day.date().isBefore(today.plus(-TakingsApi.DAYS_MAX).date())) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/day",
+          "day must be today (" + today.date() + ") or one of the " + TakingsApi.DAYS_MAX + " days before it.");
+    }
+    return day;
+  }
+
+  private static CompletableFuture<Reply> takings(
+      ApiCallContext call, String restaurantId, BusinessDay day) {
+    String name = day.date().toString();
+    return call.readBack(new GetTakings(restaurantId, call.viewer(), name, 1, call.nowMillis()))
+        .thenApply(
+            seen ->
+                Reply.json(
+                    200,
+                    TakingsApi.ShownTakings.of(
+                        restaurantId, new TakingsApi.Days(day, day), seen.answer().takings())));
+  }
+}

@@ -1,0 +1,167 @@
+package grapevine.ordering.payments;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/**
+ * A stored fact: what forced updates did to one order's money after its sale, in the sequence of
+ * their decisions. The payment record has only the newest state of each refund and dispute; the
+ * journal says when each change happened. Items are only appended, and only from level 7 on.
+ */
+public record MoneyJournal(List<Item> items) {
+  public static final MoneyJournal EMPTY = new MoneyJournal(List.of());
+
+  /** The index counts days in UTC, so that no decision depends on the rules of a time zone. */
+  private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  /** The names are stored on disk, so they must never change. */
+  public enum Kind {
+    /** The provider has paid a refund, or is going to. */
+    REFUND_ONLINE,
+    REFUND_BY_HAND,
+    /** The provider has not paid a refund, and the restaurant owes it. */
+    REFUND_FAILED,
+    /** A refund is neither paid nor owed. */
+    REFUND_CANCELLED,
+    /** The sum that banks have taken back has changed. */
+    DISPUTED,
+    /** An operator has cancelled a completed order, or removed dishes from it. */
+    CORRECTION
+  }
+
+  /**
+   * @param id of the refund, or the call id of the correction; empty for disputes
+   * @param pence the new amount of the refund or of all disputes; 0 for a correction
+   * @param atMillis null if it happened below level 7
+   * @param lines what a refund is for; empty for a refund by amount
+   */
+  public record Item(
+      Kind kind,
+      String id,
+      long pence,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefundedLine> lines) {
+    public Item {
+      lines = lines == null ? List.of() : List.copyOf(lines);
+    }
+
+    @JsonIgnore
+    public boolean isAutomaticRefund() {
+      return id.startsWith(Refund.AUTOMATIC);
+    }
+  }
+
+  /**
+   * A stored fact, which lists an order under a restaurant and a day on which its journal grew.
+   *
+   * @param audience as in {@link IndexEntry}
+   */
+  public record Listing(String orderId, String audience) {}
+
+  public MoneyJournal {
+    items = List.copyOf(items);
+  }
+
+  public static String key(String orderId) {
+    return ForcedStorageSchema.key("journal", orderId);
+  }
+
+  /**
+   * The journal, with undated items for what the payment record had before level 7.
+   *
+   * @param payment null if the order has no payment record
+   */
+  public static MoneyJournal of(Optional<MoneyJournal> stored, Payment payment) {
+    return stored.orElseGet(
+        () -> payment == null ? EMPTY : EMPTY.following(payment, null, List.of()));
+  }
+
+  /** The index keys of the listings that can have items from this span of time. */
+  public static List<Long> listsOf(String restaurantId, long fromMillis, long untilMillis) {
+    return LongStream.rangeClosed(dayOf(fromMillis), dayOf(untilMillis))
+        .mapToObj(day -> IndexKeys.of(audience(restaurantId, day)))
+        .toList();
+  }
+
+  public static void addCorrection(
+      String orderId, String restaurantId, String callId, long atMillis, ForcedState state) {
+    List<Item> longer = new ArrayList<>(in(state, orderId).items);
+    longer.add(new Item(Kind.CORRECTION, callId, 0, atMillis, List.of()));
+    new MoneyJournal(longer).keep(orderId, restaurantId, atMillis, state);
+  }
+
+  /** Appends what has changed in a payment record. Call it before the record is stored. */
+  static void follow(Payment next, long atMillis, List<RefundedLine> lines, ForcedState state) {
+    // Most payments have neither refunds nor disputes, and cost nothing here.
+    if (!next.hasRefundsOrDisputes() || state.level() < FeatureLevel.SEVENTH) {
+      return;
+    }
+    MoneyJournal before = in(state, next.orderId());
+    MoneyJournal after = before.following(next, atMillis, lines);
+    if (!after.equals(before)) {
+      after.keep(next.orderId(), next.restaurantId(), atMillis, state);
+    }
+  }
+
+  public static MoneyJournal in(ForcedState state, String orderId) {
+    return of(
+        state.find(key(orderId), MoneyJournal.class),
+        state.find(Payment.key(orderId), Payment.class).orElse(null));
+  }
+
+  private MoneyJournal following(Payment payment, Long atMillis, List<RefundedLine> lines) {
+    List<Item> longer = new ArrayList<>(items);
+    for (Refund refund : payment.refunds()) {
+      Item last = last(refund.id(), Kind.REFUND_CANCELLED);
+      if (last.kind != kindOf(refund) || last.pence != refund.countedPence()) {
+        longer.add(new Item(kindOf(refund), refund.id(), refund.countedPence(), atMillis, lines));
+      }
+    }
+    if (last("", Kind.DISPUTED).pence != payment.disputedPence()) {
+      longer.add(new Item(Kind.DISPUTED, "", payment.disputedPence(), atMillis, List.of()));
+    }
+    return new MoneyJournal(longer);
+  }
+
+  private Item last(String id, Kind absent) {
+    return items.stream()
+        .filter(item -> item.id.equals(id))
+        .reduce(new Item(absent, id, 0, null, List.of()), (older, newer) -> newer);
+  }
+
+  private static Kind kindOf(Refund refund) {
+    if (refund.countedPence() == 0) {
+      return Kind.REFUND_CANCELLED;
+    }
+    if (refund.state() == Refund.State.FAILED) {
+      return Kind.REFUND_FAILED;
+    }
+    return refund.state() == Refund.State.BY_HAND ? Kind.REFUND_BY_HAND : Kind.REFUND_ONLINE;
+  }
+
+  private void keep(String orderId, String restaurantId, long atMillis, ForcedState state) {
+    long day = dayOf(atMillis);
+    state.keep(key(orderId), this);
+    state.keep(
+        ForcedStorageSchema.key("journal-day", orderId, Long.toString(day)),
+        new Listing(orderId, audience(restaurantId, day)));
+  }
+
+  private static long dayOf(long millis) {
+    return Math.floorDiv(millis, DAY_MILLIS);
+  }
+
+  private static String audience(String restaurantId, long day) {
+    return "journals/" + day + "/" + restaurantId;
+  }
+}

@@ -1,0 +1,67 @@
+package grapevine.ordering.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Rfc3339;
+
+/**
+ * One dated movement in a restaurant's books. Entries are derived from stored rows, so every member
+ * has the same. An event that undoes an entry is a new entry.
+ *
+ * @param id entries of the same time are listed in the order of their ids
+ * @param at RFC 3339
+ * @param day the {@link BusinessDay} on which the entry counts
+ * @param orderId null, like the order's number, for cash that is handed in and for adjustments
+ * @param refundId null unless the entry is about a refund
+ * @param adjustedDay the cashed-up day that an adjustment is for; else null
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record LedgerEntry(
+    String id,
+    Kind kind,
+    String at,
+    String day,
+    String orderId,
+    String orderNumber,
+    String refundId,
+    String adjustedDay,
+    LedgerAmounts amounts) {
+
+  public enum Kind {
+    /** An order as it was placed, once it is completed or its card is charged. */
+    SALE,
+    /** The kitchen has removed dishes. */
+    SHORTENING,
+    /** A card was charged, or money was collected at the door. */
+    PAYMENT,
+    /** An operator has removed dishes from a completed order. */
+    CORRECTION,
+    /** An order with a sale has come to nothing. */
+    CANCELLATION,
+    REFUND,
+    /** The money of a refund has come back, and the restaurant owes it to the customer. */
+    REFUND_FAILED,
+    /** A failed refund was paid after all. */
+    REFUND_REPAID,
+    /** A refund is neither paid nor owed, so its part of the sale counts again. */
+    REFUND_CANCELLED,
+    /** The customer's bank has taken money back. */
+    DISPUTE,
+    DISPUTE_WON,
+    CASH_HANDED_IN,
+    /** Moves a late change from a day that was cashed up to a day that was not. */
+    ADJUSTMENT
+  }
+
+  /** An entry that belongs to no order. */
+  static LedgerEntry ofRestaurant(
+      String id, Kind kind, long atMillis, String adjustedDay, LedgerAmounts amounts) {
+    String day = BusinessDay.at(atMillis).date().toString();
+    return new LedgerEntry(
+        id, kind, Rfc3339.ofMillis(atMillis), day, null, null, null, adjustedDay, amounts);
+  }
+
+  public long atMillis() {
+    return Rfc3339.toMillis(at);
+  }
+}

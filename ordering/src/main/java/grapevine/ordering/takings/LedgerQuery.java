@@ -1,0 +1,81 @@
+package grapevine.ordering.takings;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.payments.MoneyJournal;
+import java.util.List;
+
+/** The queries about ledger entries and credit notes. They need feature level 7. */
+public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
+  /**
+   * A restaurant's entries, the oldest first. One page reads at most {@link GetTakings#DAYS_MAX}
+   * days, so it can be short or empty although more entries follow.
+   *
+   * @param from the first {@link BusinessDay}, such as 2026-12-24
+   * @param atMillis as in {@link GetTakings}
+   */
+  record ListLedgerEntries(
+      String restaurantId,
+      Viewer viewer,
+      String from,
+      int days,
+      int limit,
+      String cursor,
+      long atMillis)
+      implements LedgerQuery<FoundLedgerEntries> {
+    /** Each page reads its days again, so an export needs long pages. */
+    public static final int LIMIT_MAX = 1_000;
+
+    public ListLedgerEntries {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("viewer", viewer);
+      Bounds.required("from", from, Bounds.NAME_CHARS);
+      Bounds.number("days", days, 1, Integer.MAX_VALUE);
+      Bounds.number("limit", limit, 1, LIMIT_MAX);
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+    }
+  }
+
+  record FoundLedgerEntries(Page page) implements Answer {}
+
+  /**
+   * @param nextCursor null after the last page
+   */
+  record Page(List<LedgerEntry> items, String nextCursor) {}
+
+  /** The totals that a {@link CashUpDay} would store now. */
+  record PrepareCashUp(String restaurantId, Viewer viewer, String day, long atMillis)
+      implements LedgerQuery<PreparedCashUp> {
+    public PrepareCashUp {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("viewer", viewer);
+      Bounds.required("day", day, Bounds.NAME_CHARS);
+    }
+  }
+
+  /** The fields are those of {@link CashUp}. */
+  record PreparedCashUp(LedgerAmounts amounts, List<CashUp.Adjustment> adjustments)
+      implements Answer {}
+
+  /** An order's credit notes, for those who may see its receipt. */
+  record GetCreditNotes(String orderId, Viewer viewer) implements LedgerQuery<FoundCreditNotes> {
+    public GetCreditNotes {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+      Bounds.present("viewer", viewer);
+    }
+  }
+
+  record FoundCreditNotes(List<CreditNote> items, Refundable refundable) implements Answer {}
+
+  /**
+   * What can still be refunded of an order.
+   *
+   * @param overpaidPence the part that is owed because of a correction. A refund pays this first
+   * @param journalItems the length of the order's {@link MoneyJournal}
+   */
+  record Refundable(
+      long pence, long overpaidPence, List<RefundableLine> lines, int journalItems) {}
+}

@@ -1,0 +1,155 @@
+package grapevine.ordering.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Rfc3339;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The sums of a period's ledger entries.
+ *
+ * @param totals its {@code grossPence} is the net takings: the sales less what was taken back
+ * @param ways the payments by method, whoever holds the money
+ * @param cashInTillPence cash that was collected at the counter or handed in, less refunds in cash
+ * @param drivers those who hold money, in the order of their ids
+ * @param days those with entries or a cash-up, the oldest first
+ * @param hours the hours of the day in which something was sold or taken back, without adjustments
+ */
+public record LedgerReport(
+    LedgerAmounts totals,
+    List<LedgerAmounts.Paid> ways,
+    long cashInTillPence,
+    List<Driver> drivers,
+    List<KindTotal> kinds,
+    List<Day> days,
+    List<Hour> hours) {
+  public static final LedgerReport NONE = new Sum().report();
+
+  public LedgerReport {
+    ways = List.copyOf(ways);
+    drivers = List.copyOf(drivers);
+    kinds = List.copyOf(kinds);
+    days = List.copyOf(days);
+    hours = List.copyOf(hours);
+  }
+
+  /**
+   * @param name null if the account is not known
+   * @param owesPence the cash that the driver has collected, less what was handed in
+   * @param notStatedPence what the driver has collected without saying whether it was cash
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Driver(String id, String name, long owesPence, long notStatedPence) {}
+
+  public record KindTotal(LedgerEntry.Kind kind, int entries, long grossPence, long paidPence) {
+    private KindTotal plus(KindTotal other) {
+      return new KindTotal(
+          kind, entries + other.entries, grossPence + other.grossPence, paidPence + other.paidPence);
+    }
+  }
+
+  /**
+   * @param totals with one payment for each method
+   * @param cashedUpAt RFC 3339; null while the day is not cashed up
+   * @param countedCashPence as in {@link CashUp}
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Day(
+      String day,
+      LedgerAmounts totals,
+      long cashInTillPence,
+      String cashedUpAt,
+      Long countedCashPence) {}
+
+  /**
+   * @param hour on the restaurant's clock, from 0 to 23
+   */
+  public record Hour(int hour, int sales, long grossPence) {
+    private Hour plus(Hour other) {
+      return new Hour(hour, sales + other.sales, grossPence + other.grossPence);
+    }
+  }
+
+  /** Adds up entries, or the reports of different days. Not thread-safe. */
+  static final class Sum {
+    private final LedgerAmounts.Sum totals = new LedgerAmounts.Sum();
+    private final Map<String, String> names = new TreeMap<>();
+    private final Map<LedgerEntry.Kind, KindTotal> kinds = new EnumMap<>(LedgerEntry.Kind.class);
+    private final Map<String, Day> days = new TreeMap<>();
+    private final Map<Integer, Hour> hours = new TreeMap<>();
+
+    Sum add(LedgerEntry entry) {
+      LedgerEntry.Kind kind = entry.kind();
+      long grossPence = entry.amounts().grossPence();
+      totals.add(entry.amounts(), 1);
+      KindTotal one = new KindTotal(kind, 1, grossPence, entry.amounts().paidPence());
+      kinds.merge(kind, one, KindTotal::plus);
+      int sales = kind == LedgerEntry.Kind.SALE ? 1 : 0;
+      if (kind != LedgerEntry.Kind.ADJUSTMENT && (grossPence != 0 || sales > 0)) {
+        int hour = Instant.ofEpochMilli(entry.atMillis()).atZone(BusinessDay.LONDON).getHour();
+        hours.merge(hour, new Hour(hour, sales, grossPence), Hour::plus);
+      }
+      return this;
+    }
+
+    Sum add(LedgerReport other) {
+      totals.add(other.totals, 1);
+      other.drivers.forEach(driver -> name(driver.id, driver.name));
+      other.kinds.forEach(total -> kinds.merge(total.kind, total, KindTotal::plus));
+      other.days.forEach(day -> days.put(day.day, day));
+      other.hours.forEach(hour -> hours.merge(hour.hour, hour, Hour::plus));
+      return this;
+    }
+
+    void name(String driverId, String name) {
+      names.put(driverId, name);
+    }
+
+    /** Lists all that was added so far as the totals of one day. */
+    Sum asDay(BusinessDay day, Optional<CashUp> cashUp) {
+      if (!kinds.isEmpty() || cashUp.isPresent()) {
+        LedgerAmounts amounts = totals.amounts();
+        String name = day.date().toString();
+        days.put(
+            name,
+            new Day(
+                name,
+                amounts.withoutDrivers(),
+                amounts.heldBy(null, ReportedPaymentMethod.CASH),
+                cashUp.map(done -> Rfc3339.ofMillis(done.atMillis())).orElse(null),
+                cashUp.map(CashUp::countedCashPence).orElse(null)));
+      }
+      return this;
+    }
+
+    LedgerReport report() {
+      LedgerAmounts amounts = totals.amounts();
+      Map<String, Driver> drivers = new TreeMap<>();
+      for (LedgerAmounts.Paid paid : amounts.payments()) {
+        String id = paid.driverId();
+        if (id != null && paid.way() != ReportedPaymentMethod.CARD_AT_DOOR) {
+          long cash = paid.way() == ReportedPaymentMethod.CASH ? paid.pence() : 0;
+          drivers.merge(
+              id,
+              new Driver(id, names.get(id), cash, paid.pence() - cash),
+              (a, b) ->
+                  new Driver(
+                      id, a.name, a.owesPence + b.owesPence, a.notStatedPence + b.notStatedPence));
+        }
+      }
+      return new LedgerReport(
+          amounts,
+          amounts.withoutDrivers().payments(),
+          amounts.heldBy(null, ReportedPaymentMethod.CASH),
+          List.copyOf(drivers.values()),
+          List.copyOf(kinds.values()),
+          List.copyOf(days.values()),
+          List.copyOf(hours.values()));
+    }
+  }
+}

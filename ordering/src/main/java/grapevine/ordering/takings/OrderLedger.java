@@ -1,0 +1,297 @@
+package grapevine.ordering.takings;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.payments.MoneyJournal;
+import grapevine.ordering.payments.MoneyJournal.Item;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.takings.LedgerEntry.Kind;
+import grapevine.protocol.MemberId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The ledger entries of one order: a pure function of the order's rows and its {@link
+ * MoneyJournal}. Placing and completing an order therefore write nothing for the books.
+ *
+ * <p>The sale, the kitchen's shortenings and the payments have the time under which the order is
+ * filed. So has whatever the journal gives no date, because no index could find it on another day.
+ */
+public final class OrderLedger {
+  /**
+   * A refund as it was first entered.
+   *
+   * @param number counts the order's refunds from 1
+   */
+  record EnteredRefund(int number, LedgerEntry entry, SaleBalance.Credit credit) {}
+
+  private final OrderReader.Found found;
+  private final MoneyJournal journal;
+  private final long orderMillis;
+  private final boolean wasCompleted;
+  private final List<LedgerEntry> entries = new ArrayList<>();
+  private final Map<String, EnteredRefund> refunds = new LinkedHashMap<>();
+
+  /** The newest journal item of each refund, and of the disputes. */
+  private final Map<String, Item> newest = new TreeMap<>();
+
+  /** The days of the corrections that the journal dates, by call id. */
+  private final Map<String, BusinessDay> correctedOn = new TreeMap<>();
+
+  private final Map<Integer, Integer> correctedQuantities = new TreeMap<>();
+  private Order sold;
+
+  /** Null without a sale. */
+  private SaleBalance balance;
+
+  private OrderLedger(OrderReader.Found found, MoneyJournal journal) {
+    this.found = found;
+    this.journal = journal;
+    orderMillis = found.progress().placed().indexEntry().atMillis();
+    wasCompleted =
+        events().stream().anyMatch(event -> event.operation().target() == OrderStatus.COMPLETED);
+  }
+
+  public static OrderLedger read(OrderReader.Found found, CommittedState committed)
+      throws CommittedState.Outdated {
+    Payment payment = found.paying().book();
+    // Most orders have no journal, and need no look-up.
+    boolean mayHaveJournal =
+        (payment != null && payment.hasRefundsOrDisputes())
+            || found.progress().events().stream()
+                .anyMatch(event -> event.dot().origin().equals(MemberId.FORCED));
+    Optional<MoneyJournal> stored =
+        mayHaveJournal
+            ? committed.fact(MoneyJournal.key(found.order().id()), MoneyJournal.class)
+            : Optional.empty();
+    OrderLedger ledger = new OrderLedger(found, MoneyJournal.of(stored, payment));
+    ledger.enterAll();
+    return ledger;
+  }
+
+  /** In the sequence in which they take effect. */
+  public List<LedgerEntry> entries() {
+    return List.copyOf(entries);
+  }
+
+  OrderReader.Found found() {
+    return found;
+  }
+
+  BusinessDay day() {
+    return BusinessDay.at(orderMillis);
+  }
+
+  List<EnteredRefund> refunds() {
+    return List.copyOf(refunds.values());
+  }
+
+  boolean countsOn(BusinessDay day, OrderPayment.Refunded refund) {
+    EnteredRefund entered = refunds.get(refund.id());
+    return day.equals(entered == null ? day() : BusinessDay.at(entered.entry.atMillis()));
+  }
+
+  /** The order without the corrections of later days. */
+  OrderReader.Found atEndOf(BusinessDay day) {
+    if (correctedOn.isEmpty()) {
+      return found;
+    }
+    return found.without(
+        event -> correctedOn.getOrDefault(idOf(event), day).date().isAfter(day.date()));
+  }
+
+  boolean isCorrectedOn(BusinessDay day) {
+    return correctedOn.containsValue(day);
+  }
+
+  LedgerQuery.Refundable refundable() {
+    long pence = found.order().refundablePence();
+    return new LedgerQuery.Refundable(
+        pence,
+        balance == null ? 0 : Math.min(pence, balance.overpaidPence()),
+        balance == null || pence == 0 ? List.of() : balance.refundableLines(),
+        journal.items().size());
+  }
+
+  private void enterAll() {
+    Order order = found.order();
+    long takenPence = order.payment() == null ? 0 : order.payment().takenPence();
+    if (!wasCompleted && takenPence == 0) {
+      return;
+    }
+    enterSale();
+    enter("2", Kind.PAYMENT, null, LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, takenPence));
+    String driver = order.service() == FulfilmentType.DELIVERY ? order.courier() : null;
+    long collected = order.collectedPence();
+    enter("3", Kind.PAYMENT, null, LedgerAmounts.paid(ReportedPaymentMethod.atDoor(order), driver, collected));
+    balance = new SaleBalance(sold, takenPence + collected);
+
+    Map<String, OrderProgress.Event> corrections = new LinkedHashMap<>();
+    events().stream().filter(this::corrects).forEach(event -> corrections.put(idOf(event), event));
+    Map<String, OrderProgress.Event> undated = new LinkedHashMap<>(corrections);
+    journal.items().forEach(item -> undated.remove(item.id()));
+    Deque<OrderProgress.Event> waiting = new ArrayDeque<>(undated.values());
+    for (int i = 0; i < journal.items().size(); i++) {
+      Item item = journal.items().get(i);
+      while (!waiting.isEmpty() && comesBefore(waiting.peek(), item)) {
+        correct("4" + idOf(waiting.peek()), waiting.poll(), null);
+      }
+      String place = String.format(Locale.ROOT, "5%04d", i);
+      if (item.kind() == MoneyJournal.Kind.DISPUTED) {
+        enterDispute(place, item);
+      } else if (item.kind() != MoneyJournal.Kind.CORRECTION) {
+        enterRefund(place, item);
+      } else if (corrections.containsKey(item.id())) {
+        correctedOn.put(item.id(), BusinessDay.at(millisOf(item)));
+        correct(place, corrections.get(item.id()), item);
+      }
+    }
+    waiting.forEach(event -> correct("4" + idOf(event), event, null));
+  }
+
+  private void enterSale() {
+    Order placed = Order.placed(found.placed(), 1);
+    sold = placed;
+    LedgerAmounts before = SaleParts.of(sold.breakdown()).amounts();
+    enter("0", Kind.SALE, null, before);
+    Map<Integer, Integer> left = new TreeMap<>();
+    for (OrderProgress.Event event : events()) {
+      if (event.operation() instanceof RemoveOrderItems shorten && shorten.byOperator() == null) {
+        shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
+        sold = placed.withLeft(left);
+        LedgerAmounts after = SaleParts.of(sold.breakdown()).amounts();
+        enter("1" + idOf(event), Kind.SHORTENING, null, after.minus(before));
+        before = after;
+      }
+    }
+  }
+
+  private boolean corrects(OrderProgress.Event event) {
+    if (event.operation() instanceof RemoveOrderItems shorten) {
+      return shorten.byOperator() != null && wasCompleted;
+    }
+    return found.exactStatus().isLost() && event.operation().target() == found.exactStatus();
+  }
+
+  /** An automatic refund follows its cause, whatever two clocks say. */
+  private static boolean comesBefore(OrderProgress.Event undated, Item item) {
+    return item.atMillis() == null
+        || item.isAutomaticRefund()
+        || undated.operation().atMillis() < item.atMillis();
+  }
+
+  private void correct(String place, OrderProgress.Event event, Item item) {
+    LedgerAmounts before = balance.amounts();
+    if (event.operation() instanceof RemoveOrderItems shorten) {
+      shorten.lines().forEach(it -> correctedQuantities.merge(it.line(), it.quantity(), Math::min));
+      balance.correct(sold.withLeft(correctedQuantities));
+      enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
+    } else {
+      balance.cancel();
+      enter(place, Kind.CANCELLATION, item, balance.amounts().minus(before));
+    }
+  }
+
+  private void enterDispute(String place, Item item) {
+    Item last = newest.put(item.id(), item);
+    long pence = (last == null ? 0 : last.pence()) - item.pence();
+    Kind kind = pence < 0 ? Kind.DISPUTE : Kind.DISPUTE_WON;
+    enter(place, kind, item, LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, pence));
+  }
+
+  private void enterRefund(String place, Item item) {
+    Item last = newest.put(item.id(), item);
+    long lastPence = last == null ? 0 : last.pence();
+    LedgerAmounts paid = paidOut(item).minus(last == null ? LedgerAmounts.ZERO : paidOut(last));
+    if (item.pence() == lastPence) {
+      boolean hasFailed = item.kind() == MoneyJournal.Kind.REFUND_FAILED;
+      enter(place, hasFailed ? Kind.REFUND_FAILED : Kind.REFUND_REPAID, item, paid);
+      return;
+    }
+    LedgerAmounts before = balance.amounts();
+    EnteredRefund earlier = refunds.get(item.id());
+    if (lastPence > 0) {
+      balance.undo(earlier.credit);
+    }
+    if (item.pence() == 0) {
+      enter(place, Kind.REFUND_CANCELLED, item, balance.amounts().minus(before).plus(paid));
+      return;
+    }
+    SaleBalance.Credit credit = balance.refund(item.pence(), item.lines(), item.isAutomaticRefund());
+    LedgerEntry entry = enter(place, Kind.REFUND, item, balance.amounts().minus(before).plus(paid));
+    int number = earlier == null ? refunds.size() + 1 : earlier.number;
+    refunds.put(item.id(), new EnteredRefund(number, entry, credit));
+  }
+
+  /** A refund by hand is taken to go back the way that the money came at the door. */
+  private LedgerAmounts paidOut(Item refund) {
+    if (refund.kind() == MoneyJournal.Kind.REFUND_BY_HAND) {
+      return LedgerAmounts.paid(ReportedPaymentMethod.atDoor(found.order()), null, -refund.pence());
+    }
+    return refund.kind() == MoneyJournal.Kind.REFUND_ONLINE
+        ? LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, -refund.pence())
+        : LedgerAmounts.ZERO;
+  }
+
+  /**
+   * Lists an entry unless it moves nothing.
+   *
+   * @param place unique within the order
+   * @param item the entry's cause; null if that is not in the journal
+   */
+  private LedgerEntry enter(String place, Kind kind, Item item, LedgerAmounts amounts) {
+    String orderId = found.order().id();
+    long atMillis = millisOf(item);
+    boolean isRefund =
+        item != null
+            && item.kind() != MoneyJournal.Kind.CORRECTION
+            && item.kind() != MoneyJournal.Kind.DISPUTED;
+    LedgerEntry entry =
+        new LedgerEntry(
+            orderId + "-" + place,
+            kind,
+            Rfc3339.ofMillis(atMillis),
+            BusinessDay.at(atMillis).date().toString(),
+            orderId,
+            OrderNumber.of(orderId),
+            isRefund ? item.id() : null,
+            null,
+            amounts);
+    if (kind == Kind.SALE || !amounts.equals(LedgerAmounts.ZERO)) {
+      entries.add(entry);
+    }
+    return entry;
+  }
+
+  /** Nothing is dated before its sale, although an order for later can be completed early. */
+  private long millisOf(Item item) {
+    return item == null || item.atMillis() == null
+        ? orderMillis
+        : Math.max(orderMillis, item.atMillis());
+  }
+
+  private List<OrderProgress.Event> events() {
+    return found.progress().events();
+  }
+
+  private static String idOf(OrderProgress.Event event) {
+    return Hash128.of(event.callId()).hex();
+  }
+}

@@ -1,0 +1,128 @@
+package grapevine.ordering.takings;
+
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.RefundedLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What is left of one sale while its corrections and refunds are applied one after the other. A
+ * refund first pays back what the customer has paid beyond that rest, and only then reduces the
+ * sale. Not thread-safe.
+ */
+final class SaleBalance {
+  /**
+   * The effect of one refund.
+   *
+   * @param sold what the refund has taken off the sale
+   * @param credited the same, and what it has paid back for earlier corrections
+   * @param amounts of {@code credited}, with their tax
+   */
+  record Credit(
+      long pence,
+      List<RefundedLine> lines,
+      SaleParts sold,
+      SaleParts credited,
+      LedgerAmounts amounts) {}
+
+  private Order order;
+  private SaleParts whole;
+  private SaleParts left;
+
+  /** What no credit note has covered yet. It exceeds {@link #left} until a correction is repaid. */
+  private SaleParts uncredited;
+
+  /** What the customer has paid, less all refunds that are made or owed. */
+  private long keptPence;
+
+  private final int[] quantities;
+
+  /**
+   * @param sold the order as the customer has paid for it
+   */
+  SaleBalance(Order sold, long paidPence) {
+    order = sold;
+    whole = SaleParts.of(sold.breakdown());
+    left = whole;
+    uncredited = whole;
+    keptPence = paidPence;
+    quantities = sold.lines().stream().mapToInt(QuotedLine::quantity).toArray();
+  }
+
+  LedgerAmounts amounts() {
+    return left.amounts();
+  }
+
+  /** What the restaurant has to pay back before a refund reduces the sale. */
+  long overpaidPence() {
+    return Math.max(0, keptPence - left.totalPence());
+  }
+
+  /** The lines of which something can still be refunded. */
+  List<RefundableLine> refundableLines() {
+    return IntStream.range(0, quantities.length)
+        .mapToObj(line -> new RefundableLine(line, quantities[line], left.ofLine(line).totalPence()))
+        .filter(line -> line.quantity() > 0 && line.pence() > 0)
+        .toList();
+  }
+
+  void correct(Order corrected) {
+    order = corrected;
+    whole = whole.totalPence() == 0 ? whole : SaleParts.of(corrected.breakdown());
+    fit();
+  }
+
+  void cancel() {
+    whole = SaleParts.NONE;
+    fit();
+  }
+
+  /**
+   * @param isAutomatic an automatic refund returns a surplus, and never reduces the sale
+   */
+  Credit refund(long pence, List<RefundedLine> lines, boolean isAutomatic) {
+    long offSale = isAutomatic ? 0 : Math.max(0, pence - overpaidPence());
+    SaleParts named = SaleParts.NONE;
+    List<RefundedLine> taken = new ArrayList<>();
+    for (RefundedLine asked : lines) {
+      int line = asked.line();
+      // A late merge can have removed the dishes since the refund was priced.
+      int quantity = line < quantities.length ? Math.min(asked.quantity(), quantities[line]) : 0;
+      if (quantity > 0) {
+        SaleParts parts = left.minus(named).ofLine(line);
+        long price = new RefundableLine(line, quantities[line], parts.totalPence()).priceOf(quantity);
+        named = named.plus(parts.share(price));
+        quantities[line] -= quantity;
+        taken.add(new RefundedLine(line, quantity));
+      }
+    }
+    named = named.share(offSale);
+    SaleParts sold = named.plus(left.minus(named).share(offSale - named.totalPence()));
+    SaleParts corrections = uncredited.minus(left);
+    long repaid = pence - sold.totalPence();
+    SaleParts credited =
+        sold.plus(repaid >= corrections.totalPence() ? corrections : corrections.share(repaid));
+    LedgerAmounts before = uncredited.amounts();
+    left = left.minus(sold);
+    uncredited = uncredited.minus(credited);
+    keptPence -= pence;
+    return new Credit(pence, taken, sold, credited, before.minus(uncredited.amounts()));
+  }
+
+  void undo(Credit refund) {
+    left = left.plus(refund.sold);
+    uncredited = uncredited.plus(refund.credited);
+    keptPence += refund.pence;
+    refund.lines.forEach(line -> quantities[line.line()] += line.quantity());
+    fit();
+  }
+
+  private void fit() {
+    left = left.within(whole);
+    for (int line = 0; line < quantities.length; line++) {
+      quantities[line] = Math.min(quantities[line], order.lines().get(line).quantity());
+    }
+  }
+}

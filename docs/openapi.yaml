@@ -421,6 +421,7 @@ paths:
       summary: Set a restaurant's VAT number and rates (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
+        Decimals, first days, and rates for options and the service fee need feature level 7.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -6469,6 +6470,8 @@ components:
         serviceFeePence: {$ref: '#/components/schemas/Pence'}
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
+        breakdown: {$ref: '#/components/schemas/PriceBreakdown', description: What an order of this basket would keep. Absent below feature level 7}
+        vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
         orderable: {type: boolean, description: 'True if there are no issues'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
           description: The payment methods that this basket can use now. Absent if the restaurant has not set its payment methods}
@@ -6573,6 +6576,7 @@ components:
         toCollectPence: {$ref: '#/components/schemas/Pence',
           description: 'The amount that the customer pays at the door; for a completed order, the amount that was collected there. 0 if the order
             awaits online payment, or ended without being completed'}
+        vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
         breakdown: {$ref: '#/components/schemas/PriceBreakdown', description: Couriers do not see it. Most orders from before feature level 7 have none}
         paid: {type: boolean, description: 'Whether the customer has paid in full, either online or, for a completed order, at the door'}
         unpaidPence: {type: integer, minimum: 1,
@@ -6654,7 +6658,19 @@ components:
               cashPence: {type: integer}
               cardPence: {type: integer}
               notStatedPence: {type: integer}
-    VatPercent: {type: integer, enum: [20, 5, 0], description: The VAT rate. Absent if the restaurant has not set one}
+    VatPercent: {type: number, minimum: 0, maximum: 100,
+      description: 'The VAT rate, with at most two decimals. A whole rate is written as an integer. Absent if the restaurant has not set one'}
+    VatShares:
+      type: array
+      description: The total, split by VAT rate, the highest first. The share without a rate has the tip and all that has no stated rate
+      items:
+        type: object
+        additionalProperties: false
+        required: [grossPence]
+        properties:
+          percent: {$ref: '#/components/schemas/VatPercent'}
+          grossPence: {$ref: '#/components/schemas/Pence'}
+          vatPence: {$ref: '#/components/schemas/Pence'}
     PriceBreakdown:
       type: object
       additionalProperties: false
@@ -6697,9 +6713,16 @@ components:
             additionalProperties: false
             required: [of]
             properties:
-              of: {enum: [ALL_DISHES, HEADING, DISH, DELIVERY]}
+              of: {enum: [ALL_DISHES, HEADING, DISH, OPTION, DELIVERY, SERVICE_FEE]}
               which: {type: string, maxLength: 100, description: "The menu heading, or the dish's id"}
-              percent: {$ref: '#/components/schemas/VatPercent'}
+              option: {type: string, maxLength: 100, description: "For OPTION: the id of one of the dish's choices. The rate applies to the price that it adds"}
+              percent: {$ref: '#/components/schemas/VatPercent',
+                description: "Without a rate, a dish has none, an option has its dish's rate, and a fee is split between the food's rates"}
+              firstDay: {type: string, maxLength: 100,
+                description: 'The first business day of the rate, such as 2027-04-01, from today to five years ahead. The default is today. An order gets
+                  the rates of the day that it is for. At most 2,000 rates can wait for their first day'}
+        cancelChanges: {type: array, maxItems: 2000, items: {type: string},
+          description: 'The first days of planned changes to withdraw, before `rates` are applied'}
     VatSetting:
       type: object
       additionalProperties: false
@@ -6710,7 +6733,21 @@ components:
         name: {type: string}
         address: {type: string}
         profileAddress: {type: string, description: The address that receipts show if `address` is not set}
-        deliveryPercent: {$ref: '#/components/schemas/VatPercent'}
+        deliveryPercent: {$ref: '#/components/schemas/VatPercent', description: Absent if the fee follows the food}
+        servicePercent: {$ref: '#/components/schemas/VatPercent', description: Absent if the fee follows the food}
+        changes:
+          type: array
+          description: The rates that wait for their first day, the earliest first. All other rates are today's
+          items:
+            type: object
+            additionalProperties: false
+            required: [firstDay, of]
+            properties:
+              firstDay: {type: string, format: date}
+              of: {enum: [DISH, OPTION, DELIVERY, SERVICE_FEE]}
+              which: {$ref: '#/components/schemas/Id'}
+              option: {type: string}
+              percent: {$ref: '#/components/schemas/VatPercent'}
         dishes:
           type: array
           items:
@@ -6722,6 +6759,14 @@ components:
               category: {type: string}
               name: {type: string}
               percent: {$ref: '#/components/schemas/VatPercent'}
+              options:
+                type: array
+                description: The dish's choices that add to its price
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [id, group, name]
+                  properties: {id: {type: string}, group: {type: string}, name: {type: string}, percent: {$ref: '#/components/schemas/VatPercent'}}
     Receipt:
       type: object
       additionalProperties: false
@@ -6753,23 +6798,21 @@ components:
               quantity: {type: integer, minimum: 1}
               linePence: {$ref: '#/components/schemas/Pence'}
               vatPercent: {$ref: '#/components/schemas/VatPercent'}
+              options:
+                type: array
+                description: The options that have a rate of their own. Their prices are part of `linePence`
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [name, pence, vatPercent]
+                  properties: {name: {type: string}, pence: {$ref: '#/components/schemas/Pence'}, vatPercent: {$ref: '#/components/schemas/VatPercent'}}
         subtotalPence: {$ref: '#/components/schemas/Pence'}
         discountPence: {$ref: '#/components/schemas/Pence'}
         deliveryFeePence: {$ref: '#/components/schemas/Pence'}
         serviceFeePence: {$ref: '#/components/schemas/Pence'}
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
-        vat:
-          type: array
-          description: The total, split by VAT rate. Empty if the seller had no VAT number when the order was placed
-          items:
-            type: object
-            additionalProperties: false
-            required: [grossPence]
-            properties:
-              percent: {$ref: '#/components/schemas/VatPercent'}
-              grossPence: {$ref: '#/components/schemas/Pence'}
-              vatPence: {$ref: '#/components/schemas/Pence'}
+        vat: {$ref: '#/components/schemas/VatShares', description: Empty if the seller had no VAT number when the order was placed}
         paid:
           type: array
           items:

@@ -6,6 +6,8 @@ import grapevine.client.endtoend.RunningCluster;
 import grapevine.ordering.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +44,12 @@ class ReceiptPageTest {
     assertThat(browser.text("#vat-said")).doesNotContain("No rate");
     Workers.look(browser, "VAT");
     browser.picture("vat");
+    browser.click("#vat-another summary");
+    browser.type("#vat-other", "13,5 %", Keys.ENTER);
+    browser.click("#vat-service option[value='13.5']");
+    browser.driver().executeScript("document.querySelector('#vat-first-day').value = arguments[0]", LocalDate.now(ZoneOffset.UTC).plusDays(9).toString());
+    browser.click("#save-vat");
+    browser.awaitText("#vat-planned", "13.5%: Service fee");
 
     String order = deliveredInCash(home);
     browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);

@@ -1,7 +1,7 @@
 // Lists every detail of one order, for the personal data page.
 
 import {h} from '../shared/dom.js';
-import {dishName, ERASED, fullDate, money, statusOf, typed, word} from '../shared/format.js';
+import {dishName, ERASED, fullDate, money, statusOf, typed, vatRows, word} from '../shared/format.js';
 import {facts, list, text} from './facts.js';
 
 /** How the servers and the restaurant handle an order. It says nothing about a person, and only the JSON has it. */
@@ -14,7 +14,7 @@ export const dated = label => [label, fullDate];
 
 export const RECIPIENT = {name: 'Name', line1: 'Address', line2: 'Flat', postcode: 'Postcode', phone: 'Phone', doorNote: 'Delivery instructions'};
 
-const dish = line => [`${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`,
+const dish = line => [`${line.quantity > 0 ? `${line.quantity} ×` : 'Removed:'} ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`,
   `, ${money(line.linePence)}`, line.ordered > line.quantity && `, ${line.ordered} were ordered`, line.note && ['. Note: ', text(line.note)]];
 
 const because = reason => reason && [': ', text(reason)];
@@ -37,6 +37,7 @@ const LABELS = {
   serviceFeePence: amount('Service fee'),
   tipPence: amount('Tip'),
   totalPence: ['Total', money],
+  vat: ['VAT', (_, order) => list(vatRows(order), ([label, pence]) => `${label}: ${money(pence)}`)],
   method: ['Payment method', method => METHOD_LABELS[method] ?? word(method)],
   paid: 'Paid in full',
   toCollectPence: amount('Due on delivery or collection'),
@@ -62,5 +63,5 @@ export const orderName = order => [`Order ${order.number} at `, h('bdi', {}, ord
 
 export const orderFacts = order => [
   h('h3', {}, orderName(order)),
-  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', ...TECHNICAL]),
+  facts({...order.deliverTo, ...order.payment, ...order}, LABELS, ['number', 'restaurantName', 'deliverTo', 'payment', 'breakdown', ...TECHNICAL]),
 ];

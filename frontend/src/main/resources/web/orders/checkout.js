@@ -7,7 +7,7 @@ import {suggested} from '../places/postcode.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {ask, get} from '../shared/api.js';
 import {button, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
-import {clock, dishName, money, typed, when} from '../shared/format.js';
+import {clock, dishName, money, typed, vatRows, when} from '../shared/format.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {onChange, read, write} from '../shared/store.js';
@@ -346,7 +346,8 @@ export function sums(priced, service) {
     priced.discountPence > 0 && row('Voucher', priced.discountPence, '−'),
     service === 'DELIVERY' && row('Delivery', priced.deliveryFeePence), priced.serviceFeePence > 0 && row('Service fee', priced.serviceFeePence),
     priced.tipPence > 0 && row('Tip', priced.tipPence),
-    h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)));
+    h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)),
+    vatRows(priced).map(([label, pence]) => row(label, pence)));
 }
 
 /** The view for an order that was sent but not answered. */

@@ -203,7 +203,7 @@ function receipt(order, phone) {
   return [
     h('h2', {}, 'Order summary'),
     h('ul', {class: 'plain'}, order.lines.map(line => h('li', {class: 'line'},
-      h('span', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
+      h('span', {}, `${line.quantity > 0 ? `${line.quantity} ×` : 'Removed:'} ${dishName(line)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
         line.ordered > line.quantity && h('strong', {class: 'small'}, ` (you ordered ${line.ordered})`), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
         h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, askBy(phone)))),
       h('span', {}, money(line.linePence))))),

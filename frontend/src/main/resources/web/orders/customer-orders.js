@@ -39,7 +39,7 @@ function card(order, leaving) {
       h('h2', {}, h('a', {href: address('order', order.id)}, order.restaurantName)),
       h('span', {class: `tag ${isOver(order.status) ? '' : isUnpaid ? 'warn' : 'good'}`}, statusOf(order))),
     h('p', {class: 'soft small'}, `${order.number} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
-      order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
+      order.lines.filter(line => line.quantity > 0).map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
     briefPaymentStatus(order) && h('p', {class: 'small standing'}, briefPaymentStatus(order)),
     said,
     h('p', {class: 'actions'}, isUnpaid ? h('a', {href: address('order', order.id), class: 'button main'}, 'Pay or cancel')

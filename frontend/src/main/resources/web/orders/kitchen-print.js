@@ -3,7 +3,7 @@
 
 import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
-import {addressLines, clock, ERASED, isOver, money} from '../shared/format.js';
+import {addressLines, clock, ERASED, isOver, money, vatRows} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
 import {doorNoteOf, dueAt, isInHouse, linesLeft, takenOff, withChoices} from './cards.js';
 
@@ -77,7 +77,8 @@ function bag(order) {
     h('table', {}, h('tbody', {}, linesLeft(order).map(line => amount(dish(line), line.linePence)),
       [['Voucher', -order.discountPence], ['Delivery', order.deliveryFeePence], ['Service fee', order.serviceFeePence], ['Tip', order.tipPence]]
         .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),
-      amount(h('strong', {}, 'Total'), order.totalPence))),
+      amount(h('strong', {}, 'Total'), order.totalPence),
+      vatRows(order).map(([label, pence]) => amount(label, pence)))),
   ];
 }
 

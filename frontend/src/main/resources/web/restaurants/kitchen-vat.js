@@ -1,16 +1,28 @@
-// A restaurant's VAT settings: its VAT number, and the rate for all dishes, for a category or for one dish.
+// A restaurant's VAT settings: its VAT number, the rates of its dishes, options and fees, and changes that are entered ahead.
 
 import {get, put} from '../shared/api.js';
-import {field, h, select} from '../shared/dom.js';
+import {button, checkbox, field, fill, h, notice, select} from '../shared/dom.js';
 import {plural, typed} from '../shared/format.js';
 import {saving} from './kitchen-form.js';
 
-const NOT_STATED = '';
+const NONE = '';
 const MIXED = 'mixed';
-const RATES = [[NOT_STATED, 'Not set'], ['20', '20%'], ['5', '5%'], ['0', '0%']];
+const USUAL_RATES = ['20', '5', '0'];
+/** What it means to have no rate. */
+const WITHOUT_RATE = {DISH: 'Not set', OPTION: 'Same as the dish', DELIVERY: 'Follows the food', SERVICE_FEE: 'Follows the food'};
+const NAMES_MAX = 5;
+const DAY = new Intl.DateTimeFormat('en-GB', {dateStyle: 'long', timeZone: 'UTC'});
 
-const valueOf = percent => String(percent ?? NOT_STATED);
-const percentOf = value => value === NOT_STATED ? undefined : Number(value);
+const valueOf = percent => String(percent ?? NONE);
+const keyOf = ({of, which, option}) => JSON.stringify([of, which, option]);
+const dayText = day => DAY.format(new Date(day));
+const someOf = names => names.slice(0, NAMES_MAX).map(typed).join(', ') + (names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '');
+
+function grouped(items, nameOf) {
+  const groups = new Map();
+  items.forEach(item => groups.set(nameOf(item), [...groups.get(nameOf(item)) ?? [], item]));
+  return [...groups];
+}
 
 export async function vatView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/vat`;
@@ -21,54 +33,158 @@ export async function vatView({argument: id, leaving}) {
     'Only needed if your registered name differs from the restaurant name.');
   const address = field('Address on receipts', {id: 'vat-address', value: now.address ?? '', maxlength: 500},
     now.profileAddress ? `Only needed if your registered address differs from ${typed(now.profileAddress)}.` : 'Receipts with a VAT number need an address, and your profile has none.');
-  const delivery = select('VAT rate on the delivery fee', RATES, valueOf(now.deliveryPercent), null, {id: 'vat-delivery'});
-  const dishes = dishRates(now.dishes);
+  let form = new RatesForm(now);
+  const rates = h('div', {}, form.element);
   return [h('h1', {}, 'VAT'), saving({
     id: 'vat', label: 'Save VAT',
-    fields: () => ({'/number': number, '/name': name, '/address': address}),
-    read: () => ({number: number.input.value, name: name.input.value, address: address.input.value,
-      rates: [...dishes.changes(), {of: 'DELIVERY', percent: percentOf(delivery.input.value)}]}),
+    fields: () => ({'/number': number, '/name': name, '/address': address, '/rates/0/firstDay': form.firstDay}),
+    read: () => form.isValid() ? {number: number.input.value, name: name.input.value, address: address.input.value, ...form.read()} : null,
     save: async (wanted, key) => {
       const saved = await put(path, wanted, {key});
-      dishes.saved(wanted.rates);
+      form = new RatesForm(saved);
+      fill(rates, form.element);
       number.input.value = saved.number ?? '';
-      const missing = saved.dishes.filter(dish => dish.percent === undefined).length;
-      return `Saved. This applies to new orders.${saved.number && missing > 0 ? ` No rate is set for ${plural(missing, 'dish', 'dishes')}.` : ''}`;
+      const day = wanted.rates[0]?.firstDay;
+      const missing = unrated(saved).length;
+      return `Saved. ${day ? `The new rates apply from ${dayText(day)}.` : 'This applies to new orders.'}${missing > 0 ? ` No rate is set for ${plural(missing, 'dish', 'dishes')}.` : ''}`;
     },
-  }, number, name, address, h('h2', {}, 'Rates'),
-  h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you set one here.'), dishes, delivery)];
+  }, number, name, address, rates)];
 }
 
-/** With changes(): the rates to send, and saved(those). Only changes are sent, so that a colleague's stay. */
-function dishRates(dishes) {
-  const groups = [];
-  const showGroups = () => groups.forEach(show => show());
-  const rows = dishes.map(dish => ({dish, saved: valueOf(dish.percent),
-    choice: select(h('bdi', {}, dish.name), RATES, valueOf(dish.percent), showGroups, {'data-dish': dish.id})}));
-  const forAll = (label, some, attributes) => {
-    const choice = select(label, [...RATES, [MIXED, 'Mixed rates']], MIXED, value => {
-      some.forEach(row => { row.choice.input.value = value; });
-      showGroups();
+const unrated = ({number, dishes}) => number ? dishes.filter(dish => dish.percent === undefined) : [];
+
+/** One row for each thing that can have a rate. */
+const rowsOf = ({dishes, deliveryPercent, servicePercent}) => [
+  ...dishes.flatMap(({id, category, name, percent, options = []}) => [
+    {of: 'DISH', which: id, category, name, percent},
+    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: `${option.group}: ${option.name}`, percent: option.percent})),
+  ]),
+  {of: 'DELIVERY', name: 'Delivery fee', percent: deliveryPercent},
+  {of: 'SERVICE_FEE', name: 'Service fee', percent: servicePercent},
+].map(row => ({...row, value: valueOf(row.percent), isEdited: false}));
+
+/** The rates as they are on the chosen first day. Only edits are sent, so that a colleague's changes stay. */
+class RatesForm {
+  constructor(settings) {
+    this.rows = rowsOf(settings);
+    this.planned = settings.changes ?? [];
+    this.offered = new Set([...USUAL_RATES, ...[...this.rows, ...this.planned].map(row => valueOf(row.percent))]);
+    this.offered.delete(NONE);
+    this.lists = [];
+    this.cancelled = new Set();
+    this.firstDay = field('First day of these rates', {id: 'vat-first-day', type: 'date', onchange: () => this.showDay()},
+      'Leave blank to apply your changes now. To enter a change ahead, choose its first day. A day begins at 04:00, and an order gets the rates of the day that it is for.');
+    const missing = unrated(settings).map(dish => dish.name);
+    const ofKind = kind => this.rows.filter(row => row.of === kind);
+    this.element = h('div', {}, h('h2', {}, 'Rates'),
+      missing.length > 0 && notice('warn', h('p', {id: 'vat-missing'}, `No rate is set for ${someOf(missing)}. An order with such a dish gets no VAT receipt.`)),
+      h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you set one here.'),
+      this.otherRate(), this.dishes(ofKind('DISH')), this.options(ofKind('OPTION')),
+      h('fieldset', {}, h('legend', {}, 'Fees'),
+        h('p', {class: 'hint'}, 'A fee that follows the food is split between the rates of the ordered food, in proportion to its prices. Tips have no VAT.'),
+        this.list('Delivery fee', ofKind('DELIVERY'), {id: 'vat-delivery'}), this.list('Service fee', ofKind('SERVICE_FEE'), {id: 'vat-service'})),
+      this.firstDay, this.plannedChanges());
+    this.showChoices();
+  }
+
+  isValid() {
+    // A date that is only half typed reads as blank, which would apply the rates at once.
+    const isBad = this.firstDay.input.validity.badInput;
+    this.firstDay.say(isBad ? 'Enter the whole date, or clear it.' : '');
+    return !isBad;
+  }
+
+  read() {
+    const before = this.savedValues();
+    const firstDay = this.firstDay.input.value || undefined;
+    const rates = this.rows.filter(row => row.value !== before.get(keyOf(row)))
+      .map(({of, which, option, value}) => ({of, which, option, percent: value === NONE ? undefined : Number(value), firstDay}));
+    return {rates, cancelChanges: [...this.cancelled]};
+  }
+
+  /** The saved rates on the first day, by the keys of the rows. */
+  savedValues() {
+    const due = this.planned.filter(({firstDay}) => firstDay <= this.firstDay.input.value && !this.cancelled.has(firstDay));
+    return new Map([...this.rows, ...due].map(rate => [keyOf(rate), valueOf(rate.percent)]));
+  }
+
+  showDay() {
+    const saved = this.savedValues();
+    this.rows.filter(row => !row.isEdited).forEach(row => { row.value = saved.get(keyOf(row)); });
+    this.showValues();
+  }
+
+  showChoices() {
+    const rates = [...this.offered].sort((a, b) => b - a);
+    this.lists.forEach(({input, rows}) => fill(input, h('option', {value: NONE}, WITHOUT_RATE[rows[0].of]),
+      rates.map(value => h('option', {value}, `${value}%`)), rows.length > 1 && h('option', {value: MIXED, disabled: true}, 'Mixed rates')));
+    this.showValues();
+  }
+
+  showValues() {
+    this.lists.forEach(({input, rows}) => { input.value = rows.every(row => row.value === rows[0].value) ? rows[0].value : MIXED; });
+  }
+
+  /** A drop-down list that sets the rate of all these rows. */
+  list(label, rows, attributes) {
+    const element = select(label, [], NONE, value => {
+      rows.forEach(row => Object.assign(row, {value, isEdited: true}));
+      this.showValues();
     }, attributes);
-    choice.input.lastChild.disabled = true;
-    groups.push(() => {
-      const values = new Set(some.map(row => row.choice.input.value));
-      choice.input.value = values.size === 1 ? [...values][0] : MIXED;
+    this.lists.push({input: element.input, rows});
+    return element;
+  }
+
+  otherRate() {
+    const rate = field('Rate in percent', {id: 'vat-other', inputmode: 'decimal', autocomplete: 'off'}, 'For example, 13.5.');
+    const said = h('p', {'aria-live': 'polite', id: 'vat-other-said'});
+    const add = () => {
+      const text = rate.input.value.replace(/\s*%?\s*$/, '').trim().replace(',', '.');
+      const isRate = /^\d{1,3}(\.\d{1,2})?$/.test(text) && Number(text) <= 100;
+      rate.say(isRate ? '' : 'Enter a number from 0 to 100, with at most two decimals.');
+      fill(said, isRate && `You can now choose ${Number(text)}% in the lists below.`);
+      if (isRate) {
+        this.offered.add(String(Number(text)));
+        this.showChoices();
+      }
+    };
+    rate.input.addEventListener('keydown', event => {
+      if (event.key === 'Enter') {
+        event.preventDefault();
+        add();
+      }
     });
-    return choice;
-  };
-  const element = h('div', {}, rows.length === 0 ? h('p', {}, 'Your menu has no dishes yet.') : forAll('All dishes', rows, {id: 'vat-all'}),
-    [...new Set(dishes.map(dish => dish.category))].map(heading => {
-      const some = rows.filter(row => row.dish.category === heading);
-      return h('fieldset', {}, h('legend', {}, h('bdi', {}, heading)), forAll('All in this category', some, {'data-heading': heading}),
-        h('details', {}, h('summary', {}, `Each dish (${some.length})`), some.map(row => row.choice)));
-    }));
-  showGroups();
-  element.changes = () => rows.filter(row => row.choice.input.value !== row.saved)
-    .map(row => ({of: 'DISH', which: row.dish.id, percent: percentOf(row.choice.input.value)}));
-  element.saved = rates => {
-    const sent = new Map(rates.map(({which, percent}) => [which, valueOf(percent)]));
-    rows.forEach(row => { row.saved = sent.get(row.dish.id) ?? row.saved; });
-  };
-  return element;
+    return h('details', {id: 'vat-another'}, h('summary', {}, 'Use a rate other than 20%, 5% or 0%'), rate,
+      h('p', {class: 'actions'}, button('Add this rate', add, {class: 'quiet', id: 'vat-other-add'})), said);
+  }
+
+  dishes(rows) {
+    return rows.length === 0 ? h('p', {}, 'Your menu has no dishes yet.') : [this.list('All dishes', rows, {id: 'vat-all'}),
+      grouped(rows, row => row.category).map(([heading, some]) => h('fieldset', {}, h('legend', {}, h('bdi', {}, heading)),
+        this.list('All in this category', some, {'data-heading': heading}),
+        h('details', {}, h('summary', {}, `Each dish (${some.length})`), some.map(row => this.list(h('bdi', {}, row.name), [row], {'data-dish': row.which})))))];
+  }
+
+  /** An option that several dishes have is listed once. */
+  options(rows) {
+    const groups = grouped(rows, row => row.name);
+    return groups.length > 0 && h('fieldset', {}, h('legend', {}, 'Options'),
+      h('p', {class: 'hint'}, 'An option, such as a can with a meal, can have its own rate. The rate applies to the price that the option adds, so free options are not listed.'),
+      h('details', {id: 'vat-options'}, h('summary', {}, `Each option (${groups.length})`),
+        groups.map(([name, some]) => this.list(h('bdi', {}, name), some, {'data-option': name}))));
+  }
+
+  plannedChanges() {
+    const names = new Map(this.rows.map(row => [keyOf(row), row.name]));
+    const rateOf = change => change.percent === undefined ? WITHOUT_RATE[change.of] : `${change.percent}%`;
+    const cancel = (day, isChecked) => {
+      this.cancelled[isChecked ? 'add' : 'delete'](day);
+      this.showDay();
+    };
+    const shown = this.planned.filter(change => names.has(keyOf(change)));
+    return shown.length > 0 && h('div', {id: 'vat-planned'}, h('h2', {}, 'Planned changes'),
+      grouped(shown, change => change.firstDay).map(([day, changes]) => h('fieldset', {}, h('legend', {}, `From ${dayText(day)}`),
+        grouped(changes, rateOf).map(([rate, some]) => h('p', {}, `${rate}: ${someOf([...new Set(some.map(change => names.get(keyOf(change))))])}`)),
+        checkbox('Cancel this change when I save', {onchange: event => cancel(day, event.target.checked)}))));
+  }
 }

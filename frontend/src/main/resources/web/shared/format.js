@@ -94,3 +94,7 @@ export const endedUnpaid = ({status, payment}) => isOver(status) && Boolean(paym
 
 /** The words for an order's status, or for that of one of its events. A restaurant is not blamed for an order that it never saw. */
 export const statusOf = (order, status = order.status) => status === 'EXPIRED' && endedUnpaid(order) ? 'Expired: not paid in time' : statusText(status);
+
+/** The VAT that the total of a quote or an order includes, as [label, pence] for each rate. */
+export const vatRows = ({vat = []}) => vat.filter(share => share.percent !== undefined)
+  .map(share => [`Includes VAT at ${share.percent}%`, share.vatPence]);

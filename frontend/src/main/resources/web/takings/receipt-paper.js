@@ -34,7 +34,8 @@ function goods({lines, seller}) {
   return h('table', {id: 'goods'},
     h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), hasVat && figure('VAT rate', 'th'), figure('Price', 'th'))),
     h('tbody', {}, lines.map(line => h('tr', {},
-      h('td', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`),
+      h('td', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`,
+        line.options?.map(option => `, of which ${typed(option.name)} ${money(option.pence)} at ${rate(option.vatPercent)}`)),
       hasVat && figure(rate(line.vatPercent)), figure(money(line.linePence))))));
 }
 
@@ -44,10 +45,9 @@ const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
     .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
   sum('Total', receipt.totalPence, {class: 'total'})));
 
-/** The API has one share for all that has no rate. The service fee and the tip are named, so that they do not look forgotten. */
-const shares = ({vat: all, serviceFeePence, tipPence}) => all.flatMap(share => share.percent !== undefined ? [share] : [
-  {grossPence: share.grossPence - serviceFeePence - tipPence}, {name: 'Service fee', grossPence: serviceFeePence}, {name: 'Tip', grossPence: tipPence},
-]).filter(share => share.grossPence > 0);
+/** The API has one share for the tip and all that has no rate. The tip is outside VAT, so it gets a row of its own. */
+const shares = ({vat: all, tipPence}) => all.flatMap(share => share.percent !== undefined ? [share]
+  : [{grossPence: share.grossPence - tipPence}, {name: 'Tip', grossPence: tipPence}]).filter(share => share.grossPence > 0);
 
 const vat = receipt => receipt.vat.length > 0 && h('table', {id: 'vat'},
   h('thead', {}, h('tr', {}, h('th', {}, 'VAT rate'), ['Net', 'VAT', 'Gross'].map(title => figure(title, 'th')))),

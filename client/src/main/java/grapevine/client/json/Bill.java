@@ -2,6 +2,7 @@ package grapevine.client.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.math.BigDecimal;
 import java.util.List;
 
 /** The lines and amounts that a quote and an order have in common. */
@@ -19,6 +20,9 @@ public sealed interface Bill permits Quote, Order {
   long tipPence();
 
   long totalPence();
+
+  /** The total by VAT rate; empty if nothing has a rate. */
+  List<VatShare> vat();
 
   /** Null if it is not known, or over. */
   Arrival arrival();
@@ -41,6 +45,11 @@ public sealed interface Bill permits Quote, Order {
       List<String> diet,
       @JsonSetter(nulls = Nulls.SET) List<String> allergens,
       FreeText note) {}
+
+  /**
+   * @param percent null for the tip and all that has no stated rate
+   */
+  record VatShare(@JsonSetter(nulls = Nulls.SET) BigDecimal percent, long grossPence, long vatPence) {}
 
   /** When the food is expected. */
   record Arrival(String from, String to, boolean travelUnknown) {}

@@ -26,6 +26,7 @@ public record Order(
     long serviceFeePence,
     long tipPence,
     long totalPence,
+    List<VatShare> vat,
     Bill.Arrival arrival,
     Recipient deliverTo,
     FreeText note,

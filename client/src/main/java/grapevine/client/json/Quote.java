@@ -11,6 +11,7 @@ public record Quote(
     long serviceFeePence,
     long tipPence,
     long totalPence,
+    List<VatShare> vat,
     Bill.Arrival arrival,
     boolean orderable,
     List<Issue> issues,

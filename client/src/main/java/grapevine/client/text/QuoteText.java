@@ -4,7 +4,9 @@ import grapevine.client.json.Bill;
 import grapevine.client.json.Quote;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Formats the bill of a quote or an order. Quotes and orders have the same fields for amounts. */
@@ -17,6 +19,11 @@ public final class QuoteText {
   public static List<String> lines(Screen screen, Bill quote) {
     List<String> lines = new ArrayList<>();
     for (Bill.Line line : quote.lines()) {
+      if (line.quantity() == 0) {
+        String gone = "%s: %d ordered, but it has run out";
+        lines.addAll(screen.indented(LINE_MARGIN, gone.formatted(OrderText.dish(line), line.ordered())));
+        continue;
+      }
       lines.add(screen.bill(label(line), screen.money(line.linePence())));
       lines.addAll(screen.indented(LINE_MARGIN, DietText.ofLine(line)));
       line.note()
@@ -34,7 +41,19 @@ public final class QuoteText {
     addAmount(lines, screen, "Service", quote.serviceFeePence());
     addAmount(lines, screen, "Tip", quote.tipPence());
     lines.add(screen.bold(screen.bill("Total", screen.money(quote.totalPence()))));
+    vat(quote).forEach((label, pence) -> lines.add(screen.bill(label, screen.money(pence))));
     return lines;
+  }
+
+  /** The VAT that the total includes, by labels such as "Includes VAT at 20%". */
+  public static Map<String, Long> vat(Bill bill) {
+    Map<String, Long> rows = new LinkedHashMap<>();
+    for (Bill.VatShare share : bill.vat()) {
+      if (share.percent() != null) {
+        rows.put("Includes VAT at " + share.percent().toPlainString() + "%", share.vatPence());
+      }
+    }
+    return rows;
   }
 
   /** The bill, the problems with the basket, and whether it can be ordered. */

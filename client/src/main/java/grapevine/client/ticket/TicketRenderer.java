@@ -6,6 +6,7 @@ import grapevine.client.json.Order;
 import grapevine.client.text.LondonTime;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.PaymentText;
+import grapevine.client.text.QuoteText;
 import grapevine.client.text.Screen;
 import grapevine.client.ticket.EscPos.Size;
 import java.util.LinkedHashMap;
@@ -90,7 +91,9 @@ public final class TicketRenderer {
     }
     paper.rule();
     for (Bill.Line line : order.lines()) {
-      paper.line(Size.NORMAL, bill(line.quantity() + " x " + labels.of(line), line.linePence()));
+      if (line.quantity() > 0) {
+        paper.line(Size.NORMAL, bill(line.quantity() + " x " + labels.of(line), line.linePence()));
+      }
     }
     paper.rule();
     amount(paper, "Voucher", -order.discountPence());
@@ -98,6 +101,7 @@ public final class TicketRenderer {
     amount(paper, "Service", order.serviceFeePence());
     amount(paper, "Tip", order.tipPence());
     paper.line(Size.TALL, bill("Total", order.totalPence()));
+    QuoteText.vat(order).forEach((label, pence) -> paper.line(Size.NORMAL, bill(label, pence)));
     due(paper, order);
     return end(paper, order);
   }

@@ -62,6 +62,17 @@ class TicketRendererTest {
   }
 
   @Test
+  void a_bag_has_the_vat_by_rate_and_no_dish_that_was_taken_off() {
+    ObjectNode order = (ObjectNode) order("Ada", "", line(2, "Pie") + "," + line(0, "Bun"));
+    order.withArray("vat").addObject().put("percent", 13.5).put("grossPence", 1700).put("vatPence", 202);
+    order.withArray("vat").addObject().put("grossPence", 50);
+
+    assertThat(text(forBag(tickets, order)))
+        .filteredOn(line -> line.contains("VAT") || line.contains("Bun"))
+        .containsExactly("Includes VAT at 13.5%: \u00a32.02");
+  }
+
+  @Test
   void an_order_for_later_has_its_date() {
     JsonNode order = order("Ada", "", line(1, "Pie"));
     ((ObjectNode) order).put("wantedAt", "2026-12-24T12:30:00Z");

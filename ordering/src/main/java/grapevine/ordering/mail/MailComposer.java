@@ -4,6 +4,7 @@ import grapevine.ordering.Money;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.VatShare;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.takings.Receipt;
 import grapevine.ordering.text.TextCleaner;
@@ -135,6 +136,12 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
     addIfAny(rows, "Service fee", receipt.serviceFeePence());
     addIfAny(rows, "Tip", receipt.tipPence());
     rows.add(row("Total", receipt.totalPence()));
+    for (VatShare share : receipt.vat()) {
+      if (share.percent() != null) {
+        String label = "Includes VAT at " + share.percent() + " on " + Money.pounds(share.grossPence());
+        rows.add(row(label, share.vatPence()));
+      }
+    }
     rows.add("");
     rows.add("Once the order is completed, you can print the receipt from its page.");
     return String.join("\n", rows);

@@ -1,13 +1,17 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.PriceBreakdown.Kind;
 import grapevine.ordering.orders.PriceBreakdown.Line;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a {@link PriceBreakdown} depends on, apart from the {@link Prices}.
@@ -33,6 +37,33 @@ record AppliedRates(
   /** A chosen option with a rate of its own, and what it adds to the price of one portion. */
   record Option(int line, String name, long unitPence, TaxRate rate) {}
 
+  /**
+   * The rates of a new order. Without a VAT number, nothing has a rate.
+   *
+   * @param choices what was chosen for each line
+   * @param day the business day that the order is for
+   */
+  static AppliedRates of(
+      Vat settings,
+      BusinessDay day,
+      List<QuotedLine> lines,
+      List<List<Menu.Choice>> choices,
+      boolean isFreeDelivery) {
+    Set<String> ids = lines.stream().map(QuotedLine::itemId).collect(Collectors.toSet());
+    Vat vat = settings.number() == null ? Vat.NONE : settings.only(ids, (a, b) -> true).on(day);
+    List<Option> options = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      Map<String, TaxRate> rates = vat.options().getOrDefault(lines.get(i).itemId(), Map.of());
+      for (Menu.Choice choice : choices.get(i)) {
+        if (choice.pricePence() > 0 && rates.containsKey(choice.id())) {
+          options.add(new Option(i, choice.name(), choice.pricePence(), rates.get(choice.id())));
+        }
+      }
+    }
+    return new AppliedRates(
+        dishRates(vat, lines), options, vat.deliveryPercent(), vat.servicePercent(), true, isFreeDelivery);
+  }
+
   /** The rates of an order that was placed below level 7. Its fees never follow the food. */
   static AppliedRates ofOlderOrder(PlaceOrder order) {
     Vat vat = order.billing() == null ? null : order.billing().vat();
@@ -43,15 +74,9 @@ record AppliedRates(
     if (vat == null && !isFreeDelivery) {
       return NONE;
     }
-    Map<Integer, TaxRate> dishes = new HashMap<>();
-    for (int i = 0; vat != null && i < order.lines().size(); i++) {
-      TaxRate rate = vat.percents().get(order.lines().get(i).itemId());
-      if (rate != null) {
-        dishes.put(i, rate);
-      }
-    }
-    TaxRate delivery = vat == null ? null : vat.deliveryPercent();
-    return new AppliedRates(dishes, List.of(), delivery, null, false, isFreeDelivery);
+    Vat stated = vat == null ? Vat.NONE : vat;
+    Map<Integer, TaxRate> dishes = dishRates(stated, order.lines());
+    return new AppliedRates(dishes, List.of(), stated.deliveryPercent(), null, false, isFreeDelivery);
   }
 
   /** The rates from which a breakdown was calculated for these order lines. */
@@ -77,5 +102,16 @@ record AppliedRates(
     }
     return new AppliedRates(
         dishes, options, delivery, service, feesFollowFood, breakdown.hasFreeDelivery());
+  }
+
+  private static Map<Integer, TaxRate> dishRates(Vat vat, List<QuotedLine> lines) {
+    Map<Integer, TaxRate> dishes = new HashMap<>();
+    for (int i = 0; i < lines.size(); i++) {
+      TaxRate rate = vat.percents().get(lines.get(i).itemId());
+      if (rate != null) {
+        dishes.put(i, rate);
+      }
+    }
+    return dishes;
   }
 }

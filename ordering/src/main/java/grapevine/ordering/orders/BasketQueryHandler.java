@@ -24,6 +24,7 @@ import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.protocol.CallId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -139,10 +140,14 @@ public record BasketQueryHandler(
   }
 
   private Vat vat(Restaurant restaurant, QuoteRequest request) throws CommittedState.Outdated {
-    return committed.level() < FeatureLevel.SIXTH
-        ? null
-        : Vat.of(restaurant.id(), facts)
-            .forOrder(restaurant, request.lines().stream().map(BasketLine::itemId).toList());
+    if (committed.level() < FeatureLevel.SIXTH) {
+      return null;
+    }
+    List<String> itemIds =
+        committed.level() < FeatureLevel.SEVENTH
+            ? request.lines().stream().map(BasketLine::itemId).toList()
+            : null;
+    return Vat.of(restaurant.id(), facts).forOrder(restaurant, itemIds);
   }
 
   private DriverPolicy drivers(QuoteRequest request) throws CommittedState.Outdated {
@@ -197,8 +202,9 @@ public record BasketQueryHandler(
     Optional<Postcode> postcode = Postcode.parse(request.postcode());
     Optional<PostcodePositionEstimate> place =
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
+    Vat vat = committed.level() < FeatureLevel.SEVENTH ? null : Vat.of(restaurant.id(), facts);
     Quote quote =
-        new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits, atMillis);
+        new Pricing(catalogue.catalogue()).quote(restaurant, request, place, limits, vat, atMillis);
     if (quote.orderable() || !limits.quarters().isLimited()) {
       return quote;
     }
@@ -206,7 +212,7 @@ public record BasketQueryHandler(
     RemainingSlotCapacity all =
         limitsReader().quarters(restaurant.id(), atMillis, atMillis + OrderTiming.AHEAD_MILLIS_MAX);
     return new Pricing(catalogue.catalogue())
-        .quote(restaurant, request, place, limits.with(all), atMillis);
+        .quote(restaurant, request, place, limits.with(all), vat, atMillis);
   }
 
   Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {

@@ -410,6 +410,13 @@ public record Order(
             payment.forCourier());
   }
 
+  /** The same order without rates and taxes; see {@link OrderFieldVisibility}. */
+  Order withoutBreakdown() {
+    Copy copy = new Copy();
+    copy.compactBreakdown = null;
+    return compactBreakdown == null ? this : copy.order();
+  }
+
   private Order with(List<Event> newEvents, OrderPayment newPayment) {
     Copy copy = new Copy();
     copy.events = newEvents;

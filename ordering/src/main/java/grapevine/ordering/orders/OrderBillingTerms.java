@@ -12,6 +12,14 @@ import grapevine.ordering.restaurants.Vat;
  * @param account as in {@link CheckoutParameters}; null unless it is paid online
  * @param returnUrl the same
  * @param vat as {@link Vat#forOrder} gives it
+ * @param breakdown in its compact form; null below feature level 7
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {}
+public record OrderBillingTerms(
+    PaymentMethod method, String account, String returnUrl, Vat vat, PriceBreakdown breakdown) {
+
+  /** The terms of an order below feature level 7. */
+  public OrderBillingTerms(PaymentMethod method, String account, String returnUrl, Vat vat) {
+    this(method, account, returnUrl, vat, null);
+  }
+}

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines which of the customer's name, address, phone, notes and refunds a viewer sees; no
+ * Determines which of the customer's name, address, phone, notes, refunds and taxes a viewer sees; no
  * other class decides this.
  */
 public enum OrderFieldVisibility {
@@ -55,8 +55,8 @@ public enum OrderFieldVisibility {
               ? order
               : order.showing(order.lines(), order.deliverTo(), order.note(), null);
       case COURIER ->
-          OVER.contains(order.status()) ? OFFER.show(order) : atTheDoor(order).withoutRefunds();
-      case OFFER -> order.showing(withoutNotes(order), null, null, null).withoutRefunds();
+          OVER.contains(order.status()) ? OFFER.show(order) : atTheDoor(order).withoutRefunds().withoutBreakdown();
+      case OFFER -> order.showing(withoutNotes(order), null, null, null).withoutRefunds().withoutBreakdown();
     };
   }
 

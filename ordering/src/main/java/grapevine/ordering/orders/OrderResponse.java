@@ -14,6 +14,7 @@ import java.util.List;
  * @param answerBy until when the restaurant must answer; null if it has answered
  * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
  * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param vat as in {@link Quote}
  * @param toCollectPence this and the rest as in {@link Order}
  */
 public record OrderResponse(
@@ -22,6 +23,7 @@ public record OrderResponse(
     String answerBy,
     boolean mentionsAllergy,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<VatShare> vat,
     long toCollectPence,
     boolean paid,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unpaidPence,
@@ -38,6 +40,7 @@ public record OrderResponse(
             || AllergyMentionDetector.isIn(order.doorNote())
             || order.lines().stream().anyMatch(line -> AllergyMentionDetector.isIn(line.note())),
         order.cameByTelephone() ? true : null,
+        VatShare.ifRated(order.compactBreakdown()),
         order.toCollectPence(),
         order.isPaid(),
         order.unpaidPence(),

@@ -114,6 +114,9 @@ public record PlaceOrder(
 
   /** The compact breakdown; null for an order below level 7 whose amounts say everything. */
   PriceBreakdown compactBreakdown() {
+    if (billing != null && billing.breakdown() != null) {
+      return billing.breakdown();
+    }
     AppliedRates rates = AppliedRates.ofOlderOrder(this);
     return rates.equals(AppliedRates.NONE)
         ? null
@@ -126,6 +129,9 @@ public record PlaceOrder(
 
   @Override
   public int level() {
+    if (billing != null && billing.breakdown() != null) {
+      return FeatureLevel.SEVENTH;
+    }
     if (byTelephone != null || billing != null || announced != null) {
       return FeatureLevel.SIXTH;
     }

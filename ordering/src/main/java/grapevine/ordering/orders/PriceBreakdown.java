@@ -14,10 +14,12 @@ import java.util.TreeMap;
  * its tax. {@link PriceBreakdownCalculator} makes all breakdowns. Prices include tax.
  *
  * @param currency the ISO 4217 code
- * @param lines empty in the short form, which {@link #compact} explains
+ * @param lines empty in the compact form of most orders without rates; see {@link #compact}
  */
 public record PriceBreakdown(
     String currency, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Line> lines) {
+  /** The compact form of a new order without rates and without free delivery. */
+  static final PriceBreakdown UNRATED = new PriceBreakdown(Money.CURRENCY, List.of());
 
   public PriceBreakdown {
     lines = lines == null ? List.of() : List.copyOf(lines);
@@ -108,7 +110,7 @@ public record PriceBreakdown(
   }
 
   public boolean hasRates() {
-    return lines.stream().anyMatch(line -> line.rate != null);
+    return !lines.isEmpty() && lines.stream().anyMatch(line -> line.rate != null);
   }
 
   /** Whether the discount is for the delivery fee, and not for the food. */

@@ -66,7 +66,8 @@ final class PriceBreakdownCalculator {
     if (pence == 0) {
       return List.of();
     }
-    if (ownRate != null || !rates.feesFollowFood() || amount(food) == 0) {
+    boolean isFoodRated = food.stream().anyMatch(line -> line.rate != null && line.amountPence > 0);
+    if (ownRate != null || !rates.feesFollowFood() || !isFoodRated) {
       return List.of(new Draft(kind, null, null, pence, ownRate));
     }
     List<List<Draft>> groups = byRate(food);

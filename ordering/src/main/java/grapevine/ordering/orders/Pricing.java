@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
 import grapevine.ordering.orders.QuoteIssue.Code;
@@ -10,9 +11,11 @@ import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.vouchers.BuiltInVoucherTerms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -21,18 +24,27 @@ import java.util.Optional;
  */
 public record Pricing(BuiltInCatalogue catalogue) {
 
-  /** Prices a basket for a restaurant as its owner runs it now. */
+  /** An order line, and the choices that it has by name. */
+  private record PricedLine(QuotedLine line, List<Menu.Choice> choices) {}
+
+  /**
+   * Prices a basket for a restaurant as its owner runs it now.
+   *
+   * @param vat null below feature level 7, when a quote has no breakdown
+   */
   public Quote quote(
       Restaurant restaurant,
       QuoteRequest request,
       Optional<PostcodePositionEstimate> place,
       BasketAvailability limits,
+      Vat vat,
       long atMillis) {
     List<QuoteIssue> issues = new ArrayList<>();
     boolean isDelivery = request.service() == FulfilmentType.DELIVERY;
     Integer metres = isDelivery ? restaurant.metresTo(place) : Integer.valueOf(0);
     OrderTiming timing = OrderTiming.of(restaurant, metres, request.wantedAtMillis());
-    List<QuotedLine> lines = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
+    List<PricedLine> priced = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
+    List<QuotedLine> lines = priced.stream().map(PricedLine::line).toList();
     limits.check(request, issues);
     long subtotal = 0;
     for (QuotedLine line : lines) {
@@ -50,7 +62,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
     long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
     long total =
         Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
-    return new Quote(
+    Quote quote = new Quote(
         lines,
         subtotal,
         discount,
@@ -61,7 +73,22 @@ public record Pricing(BuiltInCatalogue catalogue) {
         issues.isEmpty(),
         issues,
         isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null,
+        null,
+        null,
         null);
+    if (vat == null) {
+      return quote;
+    }
+    boolean isFreeDelivery =
+        discount > 0
+            && catalogue.voucher(request.voucher()).filter(BuiltInVoucherTerms::freesDelivery).isPresent();
+    if (vat.number() == null && !isFreeDelivery) {
+      return quote.with(PriceBreakdown.UNRATED);
+    }
+    BusinessDay day = BusinessDay.at(Objects.requireNonNullElse(request.wantedAtMillis(), atMillis));
+    List<List<Menu.Choice>> choices = priced.stream().map(PricedLine::choices).toList();
+    AppliedRates rates = AppliedRates.of(vat, day, lines, choices, isFreeDelivery);
+    return quote.with(PriceBreakdownCalculator.calculate(Money.CURRENCY, quote, rates).compact());
   }
 
   private static String notOffered(Restaurant restaurant) {
@@ -70,12 +97,12 @@ public record Pricing(BuiltInCatalogue catalogue) {
         : restaurant.name() + " does not deliver; collect the food instead";
   }
 
-  private static List<QuotedLine> pricedLines(
+  private static List<PricedLine> pricedLines(
       Restaurant restaurant, QuoteRequest request, long atMillis, List<QuoteIssue> issues) {
     if (request.lines().isEmpty()) {
       issues.add(new QuoteIssue(Code.BASKET_EMPTY, "/lines", "add at least one dish"));
     }
-    List<QuotedLine> lines = new ArrayList<>();
+    List<PricedLine> lines = new ArrayList<>();
     for (int i = 0; i < request.lines().size(); i++) {
       pricedLine(restaurant, request.lines().get(i), "/lines/" + i, atMillis, issues)
           .ifPresent(lines::add);
@@ -83,7 +110,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
     return lines;
   }
 
-  private static Optional<QuotedLine> pricedLine(
+  private static Optional<PricedLine> pricedLine(
       Restaurant restaurant,
       BasketLine line,
       String pointer,
@@ -110,7 +137,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
     choices.check(line.choices());
     long unit = Money.sum(item.pricePence(), choices.pence());
     long linePence = Money.times(unit, line.quantity());
-    return Optional.of(
+    QuotedLine quoted =
         new QuotedLine(
             item.id(),
             item.name(),
@@ -123,7 +150,8 @@ public record Pricing(BuiltInCatalogue catalogue) {
             restaurant.hasInventedMenu() ? null : DietaryInfo.allergens(item, choices.chosen()),
             line.note(),
             null,
-            restaurant.headingIfNameIsShared(item).orElse(null)));
+            restaurant.headingIfNameIsShared(item).orElse(null));
+    return Optional.of(new PricedLine(quoted, choices.chosen()));
   }
 
   private static void checkDelivery(

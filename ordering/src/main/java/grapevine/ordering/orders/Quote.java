@@ -15,6 +15,8 @@ import java.util.List;
  *     and at feature level 1
  * @param paymentMethods those that can be used for it, which only the front end knows; null, and
  *     then not written, if the restaurant has stated none
+ * @param breakdown in the compact form that an order keeps; null below feature level 7
+ * @param vat the breakdown's totals by rate; null, and then not written, if nothing has a rate
  */
 public record Quote(
     List<QuotedLine> lines,
@@ -28,7 +30,12 @@ public record Quote(
     List<QuoteIssue> issues,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         ArrivalEstimate arrival,
-    @JsonInclude(JsonInclude.Include.NON_NULL) List<PaymentMethod> paymentMethods) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<PaymentMethod> paymentMethods,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        PriceBreakdown breakdown,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        List<VatShare> vat)
+    implements Prices {
   public Quote {
     lines = List.copyOf(lines);
     issues = List.copyOf(issues);
@@ -38,7 +45,11 @@ public record Quote(
   }
 
   public Quote payableBy(List<PaymentMethod> methods) {
-    return with(issues, methods.isEmpty() ? null : List.copyOf(methods));
+    return with(issues, methods.isEmpty() ? null : List.copyOf(methods), breakdown, vat);
+  }
+
+  Quote with(PriceBreakdown compact) {
+    return with(issues, paymentMethods, compact, VatShare.ifRated(compact));
   }
 
   public boolean has(QuoteIssue.Code code) {
@@ -49,10 +60,10 @@ public record Quote(
   public Quote with(QuoteIssue issue) {
     List<QuoteIssue> all = new ArrayList<>(issues);
     all.add(issue);
-    return with(all, paymentMethods);
+    return with(all, paymentMethods, breakdown, vat);
   }
 
-  private Quote with(List<QuoteIssue> all, List<PaymentMethod> methods) {
+  private Quote with(List<QuoteIssue> all, List<PaymentMethod> methods, PriceBreakdown compact, List<VatShare> shares) {
     return new Quote(
         lines,
         subtotalPence,
@@ -64,6 +75,8 @@ public record Quote(
         all.isEmpty(),
         all,
         arrival,
-        methods);
+        methods,
+        compact,
+        shares);
   }
 }

@@ -25,4 +25,9 @@ public record VatShare(TaxRate percent, long grossPence, Long vatPence) {
     }
     return shares;
   }
+
+  /** The shares of a compact breakdown. Null if there is none, or nothing in it has a rate. */
+  static List<VatShare> ifRated(PriceBreakdown compact) {
+    return compact != null && compact.hasRates() ? of(compact) : null;
+  }
 }

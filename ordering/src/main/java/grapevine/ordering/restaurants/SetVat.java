@@ -18,5 +18,12 @@ public record SetVat(String restaurantId, Vat vat, long atMillis) implements Ope
   public SetVat {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.present("vat", vat);
+    Bounds.number("options", vat.optionCount(), 0, Vat.RATES_MAX);
+    Bounds.number("changes", vat.changes().size(), 0, Vat.RATES_MAX);
+  }
+
+  @Override
+  public int level() {
+    return vat.level();
   }
 }

@@ -1,17 +1,22 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.LastWriteRegisters;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * A restaurant's VAT settings. VAT rates are stored separately from the dishes, so that no menu
@@ -21,8 +26,11 @@ import java.util.TreeMap;
  * @param number such as GB123456789; null if the restaurant is not registered
  * @param name the seller's name, if it is not the restaurant's
  * @param address the seller's address, if it is not that of the profile
- * @param deliveryPercent the rate of the delivery fee
+ * @param deliveryPercent the rate of the delivery fee; without one, the fee follows the food
  * @param percents the rates of the dishes, by their ids
+ * @param servicePercent the rate of the service fee; without one, the fee follows the food
+ * @param options the rates that options have of their own, by the ids of the dish and the choice
+ * @param changes what was entered ahead, the earliest first; {@link #on} applies it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Vat(
@@ -30,11 +38,14 @@ public record Vat(
     String name,
     String address,
     TaxRate deliveryPercent,
-    Map<String, TaxRate> percents) {
+    Map<String, TaxRate> percents,
+    TaxRate servicePercent,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, TaxRate>> options,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Change> changes) {
   public static final Vat NONE = new Vat(null, null, null, null, Map.of());
 
-  /** The rates of UK law. Front ends accept no others. */
-  public static final List<Integer> PERCENTS = List.of(20, 5, 0);
+  /** The most rates of options, and the most changes that wait for their first day. */
+  public static final int RATES_MAX = 2_000;
 
   /** The profile's address and its postcode fit. */
   private static final int ADDRESS_CHARS = Bounds.NOTE_CHARS + Bounds.NAME_CHARS;
@@ -47,6 +58,48 @@ public record Vat(
     Bounds.number("percents", percents.size(), 0, Bounds.MENU_DISHES + Bounds.DISHES_ADDED);
     percents.values().forEach(percent -> Bounds.present("percents", percent));
     percents = Collections.unmodifiableMap(new TreeMap<>(percents));
+    options = options == null ? Map.of() : Collections.unmodifiableMap(copyOf(options));
+    changes = changes == null ? List.of() : List.copyOf(changes);
+  }
+
+  /** Settings with only what level 6 has. */
+  public Vat(
+      String number,
+      String name,
+      String address,
+      TaxRate deliveryPercent,
+      Map<String, TaxRate> percents) {
+    this(number, name, address, deliveryPercent, percents, null, null, null);
+  }
+
+  /** What can have a rate. */
+  public enum Subject {
+    DISH,
+    OPTION,
+    DELIVERY,
+    SERVICE_FEE
+  }
+
+  /**
+   * A rate with its first day.
+   *
+   * @param firstDay a business day, such as 2027-04-01
+   * @param which the dish's id; null for a fee
+   * @param option the choice's id; null unless the rate is for an option
+   * @param percent null takes the statement back
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Change(String firstDay, Subject of, String which, String option, TaxRate percent) {
+    public Change {
+      Bounds.required("firstDay", firstDay, Bounds.ID_CHARS);
+      Bounds.present("of", of);
+      if (of == Subject.DISH || of == Subject.OPTION) {
+        Bounds.required("which", which, Bounds.ID_CHARS);
+      }
+      if (of == Subject.OPTION) {
+        Bounds.required("option", option, Bounds.ID_CHARS);
+      }
+    }
   }
 
   /** What a restaurant states now. */
@@ -57,22 +110,90 @@ public record Vat(
         .orElse(NONE);
   }
 
+  /** The settings on this day: changes up to the day are applied, and later ones still wait. */
+  public Vat on(BusinessDay day) {
+    String date = day.date().toString();
+    TaxRate delivery = deliveryPercent;
+    TaxRate service = servicePercent;
+    Map<String, TaxRate> dishes = new TreeMap<>(percents);
+    Map<String, Map<String, TaxRate>> choices = copyOf(options);
+    List<Change> later = new ArrayList<>();
+    for (Change change : changes) {
+      if (change.firstDay.compareTo(date) > 0) {
+        later.add(change);
+        continue;
+      }
+      switch (change.of) {
+        case DELIVERY -> delivery = change.percent;
+        case SERVICE_FEE -> service = change.percent;
+        case DISH -> dishes.compute(change.which, (id, before) -> change.percent);
+        case OPTION ->
+            choices
+                .computeIfAbsent(change.which, id -> new TreeMap<>())
+                .compute(change.option, (id, before) -> change.percent);
+      }
+    }
+    return new Vat(number, name, address, delivery, dishes, service, choices, later);
+  }
+
+  /** The settings without the rates of other dishes, and of choices that fail the test. */
+  public Vat only(Set<String> itemIds, BiPredicate<String, String> isChoiceOfDish) {
+    Map<String, TaxRate> dishes = new TreeMap<>();
+    Map<String, Map<String, TaxRate>> choices = new TreeMap<>();
+    for (String id : itemIds) {
+      dishes.compute(id, (any, none) -> percents.get(id));
+      choices.put(id, new TreeMap<>(options.getOrDefault(id, Map.of())));
+      choices.get(id).keySet().removeIf(choice -> !isChoiceOfDish.test(id, choice));
+    }
+    List<Change> kept =
+        changes.stream()
+            .filter(it -> it.which == null || itemIds.contains(it.which))
+            .filter(it -> it.option == null || isChoiceOfDish.test(it.which, it.option))
+            .toList();
+    return new Vat(number, name, address, deliveryPercent, dishes, servicePercent, choices, kept);
+  }
+
   /**
-   * What an order of these dishes keeps, so that later changes leave its receipt as it is. Null
-   * without a VAT number.
+   * What an order keeps, so that later changes leave its receipt as it is. Null without a VAT
+   * number.
+   *
+   * @param itemIds the ordered dishes; null from level 7 on, when the breakdown has the rates
    */
   public Vat forOrder(Restaurant restaurant, Collection<String> itemIds) {
     if (number == null) {
       return null;
     }
-    Map<String, TaxRate> ordered = new TreeMap<>();
-    itemIds.stream().filter(percents::containsKey).forEach(id -> ordered.put(id, percents.get(id)));
+    Vat ordered = itemIds == null ? NONE : only(Set.copyOf(itemIds), (dish, choice) -> false);
     return new Vat(
         number,
         name == null ? restaurant.name() : name,
         address == null ? addressIn(restaurant.shownProfile()) : address,
-        deliveryPercent,
-        ordered);
+        ordered.deliveryPercent,
+        ordered.percents);
+  }
+
+  public int optionCount() {
+    return options.values().stream().mapToInt(Map::size).sum();
+  }
+
+  /** The feature level that processes need to read these settings. */
+  public int level() {
+    boolean isSixth =
+        servicePercent == null
+            && options.isEmpty()
+            && changes.isEmpty()
+            && (deliveryPercent == null || deliveryPercent.isWhole())
+            && percents.values().stream().allMatch(TaxRate::isWhole);
+    return isSixth ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
+  }
+
+  /** A sorted deep copy, without the dishes whose options have no rates. */
+  private static Map<String, Map<String, TaxRate>> copyOf(
+      Map<String, Map<String, TaxRate>> options) {
+    Map<String, Map<String, TaxRate>> copy = new TreeMap<>();
+    options.forEach((dish, rates) -> copy.put(dish, new TreeMap<>(rates)));
+    copy.values().removeIf(Map::isEmpty);
+    return copy;
   }
 
   /** The address with its postcode. Null if the profile has none. */

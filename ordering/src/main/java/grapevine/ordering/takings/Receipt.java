@@ -64,6 +64,7 @@ public record Receipt(
   /**
    * @param heading as in {@link QuotedLine}
    * @param vatPercent null if none is stated
+   * @param options those that have a rate of their own; their prices are part of {@code linePence}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Line(
@@ -72,7 +73,14 @@ public record Receipt(
       List<String> choices,
       int quantity,
       long linePence,
-      TaxRate vatPercent) {}
+      TaxRate vatPercent,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Option> options) {
+    public Line {
+      options = options == null ? List.of() : List.copyOf(options);
+    }
+  }
+
+  public record Option(String name, long pence, TaxRate vatPercent) {}
 
   public record Paid(ReportedPaymentMethod way, long pence) {}
 
@@ -118,6 +126,11 @@ public record Receipt(
     List<Line> lines = new ArrayList<>();
     for (PriceBreakdown.Line dish : ofKind(breakdown, PriceBreakdown.Kind.DISH)) {
       QuotedLine line = order.lines().get(dish.line());
+      List<Option> options =
+          ofKind(breakdown, PriceBreakdown.Kind.OPTION).stream()
+              .filter(option -> option.line().equals(dish.line()))
+              .map(option -> new Option(option.name(), option.amountPence(), option.rate()))
+              .toList();
       lines.add(
           new Line(
               line.name(),
@@ -125,7 +138,8 @@ public record Receipt(
               line.choices(),
               line.quantity(),
               line.linePence(),
-              dish.rate()));
+              dish.rate(),
+              options));
     }
     return lines;
   }

@@ -102,6 +102,7 @@ class OrderTimeCheckTest {
             request,
             Optional.empty(),
             BasketAvailability.NONE.with(quarters),
+            null,
             MORNING);
   }
 

@@ -13,6 +13,7 @@ import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Vat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,14 @@ class PricingTest {
     assertThat(quote.lines().get(0).unitPricePence()).isEqualTo(850 + 300 + 150);
     assertThat(quote.totalPence()).isEqualTo(3 * 1300);
     assertThat(quote.lines().get(0).choices()).containsExactly("12 inch", "Pepperoni");
+  }
+
+  @Test
+  void without_vat_only_free_delivery_needs_stored_lines() {
+    PriceBreakdown free = quote(delivery("DH1 3LE", "FREEDEL", 0, CHANA)).breakdown();
+    assertThat(free.hasFreeDelivery()).isTrue();
+    assertThat(free.hasRates()).isFalse();
+    assertThat(quote(delivery("DH1 3LE", "WELCOME10", 0, CHANA)).breakdown().lines()).isEmpty();
   }
 
   @Test
@@ -152,7 +161,7 @@ class PricingTest {
         new QuoteRequest("r", FulfilmentType.COLLECTION, null, List.of(line("gone", 1)), null, 0);
     assertThat(
             pricing
-                .quote(soldOut, request, Optional.empty(), BasketAvailability.NONE, NIGHT)
+                .quote(soldOut, request, Optional.empty(), BasketAvailability.NONE, null, NIGHT)
                 .issues())
         .extracting(QuoteIssue::code)
         .containsExactly(Code.ITEM_OUT_OF_STOCK);
@@ -239,7 +248,7 @@ class PricingTest {
                         .find(postcode, Optional.empty(), atMillis, OpenDataMode.OFFLINE)
                         .place());
     return pricing.quote(
-        restaurant(request.restaurantId()), request, place, BasketAvailability.NONE, atMillis);
+        restaurant(request.restaurantId()), request, place, BasketAvailability.NONE, Vat.NONE, atMillis);
   }
 
   private static Restaurant restaurant(String id) {

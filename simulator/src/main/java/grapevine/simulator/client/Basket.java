@@ -3,13 +3,16 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
+import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderPrivacySettings;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.Vat;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The dishes that a simulated customer orders, and the restaurant. There are no fees, so the price
@@ -47,8 +50,11 @@ public record Basket(
   /** An order that is to be paid online, to the cluster's own account. */
   PlaceOrder online(
       String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced) {
+    // Only the first dish has a rate, so that the breakdown has a taxed and an untaxed part.
+    Map<String, TaxRate> rates = Map.of(lines.get(0).itemId(), TaxRate.ofPercent(20));
+    Vat vat = new Vat("GB123456789", restaurantName, "1 Elvet Bridge", null, rates);
     OrderBillingTerms billing =
-        new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", null);
+        new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", vat);
     return order(
         orderId, customer, hash, atMillis, Extras.NONE, billing, isAnnounced ? true : null);
   }

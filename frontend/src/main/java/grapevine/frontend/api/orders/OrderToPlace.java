@@ -12,6 +12,7 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
@@ -111,7 +112,7 @@ record OrderToPlace(
         prepared.district(),
         privacy(prepared.drivers()),
         byTelephone,
-        billing(prepared.payment(), prepared.vat()),
+        billing(prepared.payment(), prepared.vat(), quote.breakdown()),
         prepared.announced());
   }
 
@@ -122,14 +123,16 @@ record OrderToPlace(
         : AvailablePaymentMethods.onTheTelephone(prepared.payment());
   }
 
-  private OrderBillingTerms billing(PaymentTerms terms, Vat vat) {
+  private OrderBillingTerms billing(PaymentTerms terms, Vat vat, PriceBreakdown breakdown) {
     PaymentMethod method = request.paymentMethod();
     if (method == PaymentMethod.ONLINE) {
       // The query tells the order's page that the browser comes back from the provider.
       String page = origin + "/#/order/" + orderId() + "?from=payment";
-      return new OrderBillingTerms(method, terms.account(), page, vat);
+      return new OrderBillingTerms(method, terms.account(), page, vat, breakdown);
     }
-    return method == null && vat == null ? null : new OrderBillingTerms(method, null, null, vat);
+    return method == null && vat == null && breakdown == null
+        ? null
+        : new OrderBillingTerms(method, null, null, vat, breakdown);
   }
 
   /**

@@ -3,6 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.common.LruMaps;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.protocol.Token;
@@ -31,7 +32,10 @@ final class QuoteCache {
    */
   private record Priced(OrderQuery.PreparedOrder prepared, VectorTimestamp shown, long atMillis) {
     boolean isFresh(long nowMillis) {
-      return nowMillis >= atMillis && nowMillis - atMillis < AGE_MILLIS_MAX;
+      return nowMillis >= atMillis
+          && nowMillis - atMillis < AGE_MILLIS_MAX
+          // Other VAT rates may apply from the start of a business day.
+          && (prepared.vat() == null || BusinessDay.at(nowMillis).equals(BusinessDay.at(atMillis)));
     }
   }
 

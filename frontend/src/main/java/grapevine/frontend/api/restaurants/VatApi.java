@@ -8,15 +8,19 @@ import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Vat;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -42,17 +46,35 @@ record VatApi(ClusterEndpointWrapper calls) {
       String address,
       String profileAddress,
       TaxRate deliveryPercent,
-      List<Dish> dishes) {}
+      TaxRate servicePercent,
+      List<Dish> dishes,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Vat.Change> changes) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Dish(String id, String category, String name, TaxRate percent) {}
+  private record Dish(
+      String id,
+      String category,
+      String name,
+      TaxRate percent,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Option> options) {}
 
+  /** A choice that adds to the price of its dish. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Option(String id, String group, String name, TaxRate percent) {}
+
+  /**
+   * @param vat as it is today
+   */
   private record VatSettings(RestaurantConfiguration kitchen, Vat vat) {
+    static VatSettings today(ApiCallContext call, RestaurantConfiguration kitchen, Vat vat) {
+      return new VatSettings(kitchen, vat.on(BusinessDay.at(call.nowMillis())));
+    }
+
     Reply reply() {
       List<Dish> dishes =
           MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category).values().stream()
               .flatMap(List::stream)
-              .map(it -> new Dish(it.id(), it.category(), it.name(), vat.percents().get(it.id())))
+              .map(this::shown)
               .toList();
       return Reply.json(
           200,
@@ -63,7 +85,22 @@ record VatApi(ClusterEndpointWrapper calls) {
               vat.address(),
               Vat.addressIn(kitchen.profile()),
               vat.deliveryPercent(),
-              dishes));
+              vat.servicePercent(),
+              dishes,
+              vat.changes()));
+    }
+
+    private Dish shown(StaffDishView dish) {
+      Map<String, TaxRate> rates = vat.options().getOrDefault(dish.id(), Map.of());
+      List<Option> options = new ArrayList<>();
+      for (Menu.Option group : dish.options()) {
+        for (Menu.Choice choice : group.choices()) {
+          if (choice.pricePence() > 0) {
+            options.add(new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));
+          }
+        }
+      }
+      return new Dish(dish.id(), dish.category(), dish.name(), vat.percents().get(dish.id()), options);
     }
   }
 
@@ -76,12 +113,13 @@ record VatApi(ClusterEndpointWrapper calls) {
     return stated(call)
         .thenCompose(
             now -> {
-              Vat vat = body.onto(now.vat, now.kitchen);
-              return call.update(
-                      body, new SetVat(now.kitchen.restaurantId(), vat, call.nowMillis()))
+              Vat vat = body.onto(now.vat, now.kitchen, BusinessDay.at(call.nowMillis()));
+              SetVat set = new SetVat(now.kitchen.restaurantId(), vat, call.nowMillis());
+              return call.whenReadable(set)
+                  .thenCompose(ready -> call.update(body, set))
                   .thenCompose(
                       done -> call.readBack(new RestaurantQuery.GetVat(now.kitchen.restaurantId())))
-                  .thenApply(seen -> new VatSettings(now.kitchen, seen.answer().vat()).reply());
+                  .thenApply(seen -> VatSettings.today(call, now.kitchen, seen.answer().vat()).reply());
             });
   }
 
@@ -93,6 +131,6 @@ record VatApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             kitchen ->
                 call.ask(new RestaurantQuery.GetVat(id))
-                    .thenApply(seen -> new VatSettings(kitchen, seen.answer().vat())));
+                    .thenApply(seen -> VatSettings.today(call, kitchen, seen.answer().vat())));
   }
 }

@@ -1,95 +1,208 @@
 package grapevine.frontend.api.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.text.VatNumberParser;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The body of a request that edits VAT settings. Fields that the request omits keep their value,
  * and an empty string clears a field.
  *
  * @param rates applied in order, so that a later rate can override an earlier one
+ * @param cancelChanges the first days of planned changes that are withdrawn, before any are added
  */
-record VatRequest(String number, String name, String address, List<Rate> rates) {
+record VatRequest(
+    String number,
+    String name,
+    String address,
+    List<Rate> rates,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> cancelChanges) {
+  private static final int YEARS_AHEAD_MAX = 5;
+
   VatRequest {
     rates = Bounds.list("rates", rates, Bounds.MENU_DISHES + Bounds.DISHES_ADDED + 1);
+    cancelChanges = Bounds.list("cancelChanges", cancelChanges, Vat.RATES_MAX);
   }
 
   enum Target {
     ALL_DISHES,
     HEADING,
     DISH,
-    DELIVERY
+    OPTION,
+    DELIVERY,
+    SERVICE_FEE
   }
 
   /**
    * @param which the heading, or the dish's id
    * @param percent null takes the statement back
+   * @param option the id of one of the dish's choices
+   * @param firstDay null for today
    */
-  record Rate(Target of, String which, Integer percent) {
+  record Rate(
+      Target of,
+      String which,
+      BigDecimal percent,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String option,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String firstDay) {
     Rate {
       Bounds.present("of", of);
       Bounds.optional("which", which, Bounds.NAME_CHARS);
+      Bounds.optional("option", option, Bounds.ID_CHARS);
+      Bounds.optional("firstDay", firstDay, Bounds.ID_CHARS);
     }
   }
 
-  Vat onto(Vat now, RestaurantConfiguration kitchen) {
-    Set<String> ids = new HashSet<>();
-    kitchen.dishes().forEach(dish -> ids.add(dish.id()));
-    Map<String, TaxRate> percents = new TreeMap<>(now.percents());
-    percents.keySet().retainAll(ids);
-    Map<String, List<StaffDishView>> headings =
-        MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category);
-    TaxRate delivery = now.deliveryPercent();
-    for (int i = 0; i < rates.size(); i++) {
-      Rate rate = rates.get(i);
-      String pointer = "/rates/" + i;
-      check(rate, pointer);
-      TaxRate stated = rate.percent == null ? null : TaxRate.ofPercent(rate.percent);
-      if (rate.of == Target.DELIVERY) {
-        delivery = stated;
-      } else {
-        for (String id : dishes(rate, headings, ids, pointer + "/which")) {
-          percents.compute(id, (any, before) -> stated);
-        }
+  /** The dishes of the menu by their headings, and the choices that have a price by their dishes. */
+  private record MenuIds(Map<String, List<StaffDishView>> headings, Map<String, Set<String>> choices) {
+    static MenuIds of(RestaurantConfiguration kitchen) {
+      Map<String, Set<String>> choices = new TreeMap<>();
+      for (StaffDishView dish : kitchen.dishes()) {
+        choices.put(
+            dish.id(),
+            dish.options().stream()
+                .flatMap(option -> option.choices().stream())
+                .filter(choice -> choice.pricePence() > 0)
+                .map(Menu.Choice::id)
+                .collect(Collectors.toSet()));
       }
+      return new MenuIds(MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category), choices);
     }
+
+    boolean hasChoice(String dish, String choice) {
+      return choices.get(dish).contains(choice);
+    }
+  }
+
+  /**
+   * @param before the settings as they are today
+   */
+  Vat onto(Vat before, RestaurantConfiguration kitchen, BusinessDay today) {
+    MenuIds menu = MenuIds.of(kitchen);
+    Vat now = before.only(menu.choices.keySet(), menu::hasChoice);
+    List<Vat.Change> changes = changes(now.changes(), menu, today);
     Vat vat =
         new Vat(
-            number == null ? now.number() : typedNumber(),
-            RestaurantEditErrors.text(
-                "/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
-            RestaurantEditErrors.text(
-                "/address", address, Optional.ofNullable(now.address()), Bounds.NOTE_CHARS),
-            delivery,
-            percents);
+                number == null ? now.number() : typedNumber(),
+                RestaurantEditErrors.text(
+                    "/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
+                RestaurantEditErrors.text(
+                    "/address", address, Optional.ofNullable(now.address()), Bounds.NOTE_CHARS),
+                now.deliveryPercent(),
+                now.percents(),
+                now.servicePercent(),
+                now.options(),
+                changes)
+            .on(today);
     RestaurantEditErrors.unless(
         vat.number() == null || vat.address() != null || kitchen.profile().address() != null,
         "/address",
         "A VAT receipt needs your address, and your profile has none. Enter the address here.");
+    RestaurantEditErrors.unless(
+        vat.optionCount() <= Vat.RATES_MAX,
+        "/rates",
+        "At most " + Vat.RATES_MAX + " options can have a rate of their own.");
+    RestaurantEditErrors.unless(
+        vat.changes().size() <= Vat.RATES_MAX,
+        "/rates",
+        "At most " + Vat.RATES_MAX + " rates can wait for their first day. Each dish counts as one.");
     return vat;
+  }
+
+  /** The planned changes and those of this request, the earliest first. */
+  private List<Vat.Change> changes(List<Vat.Change> planned, MenuIds menu, BusinessDay today) {
+    Set<String> cancelled = new HashSet<>();
+    for (int i = 0; i < cancelChanges.size(); i++) {
+      cancelled.add(day(cancelChanges.get(i), today, "/cancelChanges/" + i));
+    }
+    // The last rate for the same thing and day replaces earlier ones.
+    Map<Vat.Change, Vat.Change> last = new LinkedHashMap<>();
+    Consumer<Vat.Change> add =
+        it -> last.put(new Vat.Change(it.firstDay(), it.of(), it.which(), it.option(), null), it);
+    planned.stream().filter(change -> !cancelled.contains(change.firstDay())).forEach(add);
+    for (int i = 0; i < rates.size(); i++) {
+      changes(rates.get(i), menu, today, "/rates/" + i).forEach(add);
+      // Stops a request early that would expand to millions of rates. Today's are not planned ones.
+      RestaurantEditErrors.unless(
+          last.size() <= 3 * Vat.RATES_MAX, "/rates", "This request changes too many rates at once.");
+    }
+    return last.values().stream().sorted(Comparator.comparing(Vat.Change::firstDay)).toList();
+  }
+
+  private static List<Vat.Change> changes(Rate rate, MenuIds menu, BusinessDay today, String pointer) {
+    check(rate, pointer);
+    String day =
+        rate.firstDay == null ? today.date().toString() : day(rate.firstDay, today, pointer + "/firstDay");
+    TaxRate percent = rate.percent == null ? null : TaxRate.ofPercent(rate.percent).orElseThrow();
+    if (rate.of == Target.DELIVERY || rate.of == Target.SERVICE_FEE) {
+      Vat.Subject fee = rate.of == Target.DELIVERY ? Vat.Subject.DELIVERY : Vat.Subject.SERVICE_FEE;
+      return List.of(new Vat.Change(day, fee, null, null, percent));
+    }
+    Collection<String> dishes = dishes(rate, menu.headings, menu.choices.keySet(), pointer + "/which");
+    RestaurantEditErrors.unless(
+        rate.option == null || menu.hasChoice(rate.which, rate.option),
+        pointer + "/option",
+        "The dish has no choice with this id that adds to its price.");
+    Vat.Subject of = rate.option == null ? Vat.Subject.DISH : Vat.Subject.OPTION;
+    return dishes.stream().map(id -> new Vat.Change(day, of, id, rate.option, percent)).toList();
   }
 
   private static void check(Rate rate, String pointer) {
     RestaurantEditErrors.unless(
-        rate != null && (rate.percent == null || Vat.PERCENTS.contains(rate.percent)),
+        rate != null && (rate.percent == null || TaxRate.ofPercent(rate.percent).isPresent()),
         pointer + "/percent",
-        "The VAT rate must be 20, 5 or 0.");
+        "The VAT rate must be from 0 to 100, with at most two decimals, such as 20 or 13.5.");
     RestaurantEditErrors.unless(
-        (rate.which != null) == (rate.of == Target.HEADING || rate.of == Target.DISH),
+        (rate.which != null) == Set.of(Target.HEADING, Target.DISH, Target.OPTION).contains(rate.of),
         pointer + "/which",
-        "'which' is required if the rate is for a heading or a dish, and not allowed otherwise.");
+        "'which' is required if the rate is for a heading, a dish or an option, and not allowed otherwise.");
+    RestaurantEditErrors.unless(
+        (rate.option != null) == (rate.of == Target.OPTION),
+        pointer + "/option",
+        "'option' is required if the rate is for an option, and not allowed otherwise.");
+  }
+
+  private static String day(String typed, BusinessDay today, String pointer) {
+    LocalDate date = dateOrNull(typed);
+    RestaurantEditErrors.unless(date != null, pointer, "Write the day like 2027-04-01.");
+    RestaurantEditErrors.unless(
+        !date.isBefore(today.date()),
+        pointer,
+        "This day is over, and orders keep the rates with which they were placed. Choose today or a later day.");
+    RestaurantEditErrors.unless(
+        !date.isAfter(today.date().plusYears(YEARS_AHEAD_MAX)),
+        pointer,
+        "The day must be within the next " + YEARS_AHEAD_MAX + " years.");
+    return date.toString();
+  }
+
+  private static LocalDate dateOrNull(String typed) {
+    try {
+      return typed == null ? null : LocalDate.parse(typed.strip());
+    } catch (DateTimeParseException e) {
+      return null;
+    }
   }
 
   private static Collection<String> dishes(
@@ -97,7 +210,7 @@ record VatRequest(String number, String name, String address, List<Rate> rates) 
     if (rate.of == Target.ALL_DISHES) {
       return all;
     }
-    if (rate.of == Target.DISH) {
+    if (rate.of != Target.HEADING) {
       RestaurantEditErrors.unless(
           all.contains(rate.which), pointer, "The menu has no dish with this id.");
       return List.of(rate.which);

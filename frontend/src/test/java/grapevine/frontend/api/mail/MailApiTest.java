@@ -8,6 +8,7 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Takeaway;
+import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.CheckMailRateLimit;
@@ -27,6 +28,19 @@ import org.junit.jupiter.api.Test;
 
 /** Who gets which mail, and what its links do. The sender has its tests in the module replica. */
 class MailApiTest extends MailFixture {
+  @Test
+  void a_confirmation_has_the_vat_by_rate() {
+    String vat = "{'number':'123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':13.5}]}";
+    done(takeaway.owner().put(takeaway.path() + "/vat", vat));
+
+    String order = takeaway.place(guest(ANN));
+
+    JsonNode share = done(takeaway.owner().get("/v1/orders/" + order)).at("/vat/0");
+    String gross = Money.pounds(share.path("grossPence").asLong());
+    String tax = Money.pounds(share.path("vatPence").asLong());
+    assertThat(next().text()).contains("Includes VAT at 13.5% on " + gross + ": " + tax);
+  }
+
   @Test
   void a_guests_first_order_gets_its_confirmation_and_its_refusal_without_anybodys_words() {
     String order = takeaway.place(guest("Ann <Ann@Example.org>"));

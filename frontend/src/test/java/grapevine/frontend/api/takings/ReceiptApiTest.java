@@ -105,17 +105,18 @@ class ReceiptApiTest {
   }
 
   @Test
-  void the_delivery_fee_has_a_rate_only_if_one_is_stated() {
+  void the_delivery_fee_follows_the_food_unless_it_has_a_rate() {
     shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':300}]}");
     shop.put("/vat", "{" + REGISTERED + "," + RATES + "}");
     JsonNode without = receipt(placed(shop.basket(pie).put("service", "DELIVERY")));
-    shop.put("/vat", "{'rates':[{'of':'DELIVERY','percent':20}]}");
+    shop.put("/vat", "{'rates':[{'of':'DELIVERY','percent':5}]}");
     frontEnd.setClock(frontEnd.nowMillis() + TimeUnit.MINUTES.toMillis(1));
     JsonNode with = receipt(placed(shop.basket(pie).put("service", "DELIVERY")));
 
     long fee = with.path("serviceFeePence").asLong();
-    assertThat(shares(without)).containsExactly("20 1000 167", "- " + (300 + fee) + " -");
-    assertThat(shares(with)).startsWith("20 1300 217");
+    assertThat(fee).isEqualTo(50);
+    assertThat(shares(without)).containsExactly("20 1350 225");
+    assertThat(shares(with)).containsExactly("20 1050 175", "5 300 14");
   }
 
   @Test
@@ -149,7 +150,7 @@ class ReceiptApiTest {
     assertThat(receipt(placed(shop.basket(pie))).at("/seller/address").asText())
         .isEqualTo("1 Elvet Bridge, DH1 3LE");
     assertThat(refused("{'number':'GB 123 4567 8'}")).isEqualTo("/number");
-    assertThat(refused("{'rates':[{'of':'ALL_DISHES','percent':17}]}"))
+    assertThat(refused("{'rates':[{'of':'ALL_DISHES','percent':17.125}]}"))
         .isEqualTo("/rates/0/percent");
     assertThat(refused("{'rates':[{'of':'HEADING','which':'Soups','percent':5}]}"))
         .isEqualTo("/rates/0/which");

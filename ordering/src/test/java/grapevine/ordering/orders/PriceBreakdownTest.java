@@ -1,0 +1,234 @@
+package grapevine.ordering.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Money;
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.orders.PriceBreakdown.Kind;
+import grapevine.ordering.orders.PriceBreakdown.Line;
+import grapevine.ordering.orders.PriceBreakdown.RateTotal;
+import grapevine.ordering.restaurants.Vat;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** The laws of a breakdown, on seeded random orders. */
+class PriceBreakdownTest {
+  private static final int SEEDS = 1_000;
+  private static final int[] BASIS_POINTS = {2000, 2000, 1350, 500, 0, 1, 10_000};
+
+  private record Amounts(
+      List<QuotedLine> lines,
+      long discountPence,
+      long deliveryFeePence,
+      long serviceFeePence,
+      long tipPence)
+      implements Prices {}
+
+  @Test
+  void everything_adds_up_also_after_any_shortening() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      boolean isFreeDelivery = random.nextInt(5) == 0;
+      Amounts amounts = amounts(random, isFreeDelivery);
+      AppliedRates rates = rates(random, amounts, isFreeDelivery);
+      PriceBreakdown stored = PriceBreakdownCalculator.calculate("GBP", amounts, rates).compact();
+      Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored));
+
+      for (int round = 0; round < 4; round++) {
+        assertAddsUp(order, seed);
+        assertThat(order.breakdown())
+            .as("seed %d keeps its rates", seed)
+            .isEqualTo(PriceBreakdownCalculator.calculate("GBP", order, rates));
+        order = shortened(order, random);
+      }
+    }
+  }
+
+  @Test
+  void an_order_of_level_6_has_the_vat_that_its_receipt_always_had() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      boolean isFreeDelivery = random.nextInt(5) == 0;
+      Amounts amounts = amounts(random, isFreeDelivery);
+      Map<String, TaxRate> percents = new HashMap<>();
+      amounts.lines.forEach(line -> percents.compute(line.itemId(), (id, none) -> whole(random)));
+      Vat vat = new Vat("GB123456789", "Oak", "1 Elvet", whole(random), percents);
+      OrderBillingTerms billing = new OrderBillingTerms(null, null, null, vat);
+      Order order = order(amounts, isFreeDelivery ? " freedel" : null, billing);
+
+      for (int round = 0; round < 3; round++) {
+        assertAddsUp(order, seed);
+        assertThat(VatShare.of(order.breakdown()))
+            .as("seed %d", seed)
+            .isEqualTo(releasedShares(order, vat, isFreeDelivery));
+        order = shortened(order, random);
+      }
+    }
+  }
+
+  /** Erasure rewrites an order as a tree, in which a decimal is a double. */
+  @Test
+  void every_rate_is_written_and_read_exactly() {
+    for (int basisPoints = 0; basisPoints <= 10_000; basisPoints++) {
+      TaxRate rate = new TaxRate(basisPoints);
+      String text = Json.text(rate);
+
+      assertThat(Json.read(text, TaxRate.class)).isEqualTo(rate);
+      assertThat(Json.text(Json.read(text, JsonNode.class))).isEqualTo(text);
+    }
+    assertThat(Json.text(List.of(new TaxRate(2000), new TaxRate(1350)))).isEqualTo("[20,13.5]");
+  }
+
+  @Test
+  void the_largest_amounts_split_without_overflow_and_negative_ones_like_positive_ones() {
+    assertThat(Money.split(9_000_000_000L, 6_000_000_000L, 0, 12_000_000_000L))
+        .containsExactly(3_000_000_000L, 0, 6_000_000_000L);
+    assertThat(Money.split(5, 1, 1)).containsExactly(3, 2);
+    assertThat(Money.split(-5, 1, 1)).containsExactly(-3, -2);
+  }
+
+  private static void assertAddsUp(Order order, int seed) {
+    PriceBreakdown breakdown = order.breakdown();
+    List<Line> lines = breakdown.lines();
+    List<RateTotal> rates = breakdown.byRate();
+    assertThat(
+            List.of(
+                breakdown.totalPence(),
+                rates.stream().mapToLong(RateTotal::grossPence).sum()
+                    + breakdown.unratedPence()
+                    + breakdown.outsideTaxPence(),
+                lines.stream().mapToLong(Line::discountPence).sum(),
+                amount(lines, Line::isFood),
+                amount(lines, line -> line.kind() == Kind.DELIVERY_FEE),
+                amount(lines, line -> line.kind() == Kind.SERVICE_FEE),
+                breakdown.outsideTaxPence(),
+                rates.stream().mapToLong(RateTotal::taxPence).sum()))
+        .as("seed %d", seed)
+        .isEqualTo(
+            List.of(
+                order.totalPence(),
+                order.totalPence(),
+                order.discountPence(),
+                order.subtotalPence(),
+                order.deliveryFeePence(),
+                order.serviceFeePence(),
+                order.tipPence(),
+                breakdown.taxPence()));
+    assertThat(rates)
+        .as("seed %d", seed)
+        .allMatch(total -> total.taxPence() == total.rate().taxIn(total.grossPence()));
+    assertThat(lines)
+        .as("seed %d", seed)
+        .allMatch(line -> line.discountPence() >= 0 && line.taxPence() >= 0)
+        .allMatch(line -> line.grossPence() >= line.taxPence());
+  }
+
+  private static long amount(List<Line> lines, Predicate<Line> which) {
+    return lines.stream().filter(which).mapToLong(Line::amountPence).sum();
+  }
+
+  /** The calculation of the release with feature level 6. */
+  private static List<VatShare> releasedShares(Order order, Vat vat, boolean isFreeDelivery) {
+    Map<TaxRate, Long> gross = new TreeMap<>(Comparator.nullsLast(Comparator.reverseOrder()));
+    for (QuotedLine line : order.lines()) {
+      gross.merge(vat.percents().get(line.itemId()), line.linePence(), Long::sum);
+    }
+    long offDishes = isFreeDelivery ? 0 : Math.min(order.discountPence(), order.subtotalPence());
+    long discount = offDishes;
+    long left = order.subtotalPence();
+    for (Map.Entry<TaxRate, Long> share : gross.entrySet()) {
+      long pence = share.getValue();
+      long off = pence == 0 ? 0 : nearest(discount * pence, left);
+      share.setValue(pence - off);
+      discount -= off;
+      left -= pence;
+    }
+    long delivery = order.deliveryFeePence() - (order.discountPence() - offDishes);
+    gross.merge(vat.deliveryPercent(), delivery, Long::sum);
+    gross.merge(null, order.serviceFeePence() + order.tipPence(), Long::sum);
+    List<VatShare> shares = new ArrayList<>();
+    gross.values().removeIf(pence -> pence <= 0);
+    gross.forEach(
+        (rate, pence) -> {
+          long percent = rate == null ? 0 : rate.percent().longValue();
+          Long tax = nearest(pence * percent, 100 + percent);
+          shares.add(new VatShare(rate, pence, rate == null ? null : tax));
+        });
+    return shares;
+  }
+
+  private static long nearest(long dividend, long divisor) {
+    return (2 * dividend + divisor) / (2 * divisor);
+  }
+
+  private static Order shortened(Order order, Random random) {
+    int line = random.nextInt(order.lines().size());
+    return order.withLeft(Map.of(line, random.nextInt(order.lines().get(line).quantity() + 1)));
+  }
+
+  private static Amounts amounts(Random random, boolean isFreeDelivery) {
+    List<QuotedLine> lines = new ArrayList<>();
+    long subtotal = 0;
+    for (int count = 1 + random.nextInt(6); count > 0; count--) {
+      int quantity = 1 + random.nextInt(3);
+      long unit = pence(random);
+      lines.add(new QuotedLine("d" + count, "Dish", quantity, unit, unit * quantity, List.of()));
+      subtotal += unit * quantity;
+    }
+    long delivery = pence(random);
+    long discount = isFreeDelivery ? delivery : Math.min(pence(random), subtotal);
+    return new Amounts(lines, discount, delivery, pence(random), pence(random));
+  }
+
+  /** Rounding goes wrong at nothing and at a few pence. */
+  private static long pence(Random random) {
+    return random.nextInt(random.nextInt(3) == 0 ? 4 : 3_000);
+  }
+
+  private static AppliedRates rates(Random random, Amounts amounts, boolean isFreeDelivery) {
+    Map<Integer, TaxRate> dishes = new HashMap<>();
+    List<AppliedRates.Option> options = new ArrayList<>();
+    for (int i = 0; i < amounts.lines.size(); i++) {
+      dishes.compute(i, (line, none) -> random.nextInt(8) == 0 ? null : rate(random));
+      long unitLeft = amounts.lines.get(i).unitPricePence();
+      while (unitLeft > 0 && random.nextInt(3) == 0) {
+        long unit = 1 + random.nextLong(unitLeft);
+        options.add(new AppliedRates.Option(i, "Can", unit, rate(random)));
+        unitLeft -= unit;
+      }
+    }
+    TaxRate delivery = random.nextBoolean() ? null : rate(random);
+    TaxRate service = random.nextBoolean() ? null : rate(random);
+    return new AppliedRates(dishes, options, delivery, service, true, isFreeDelivery);
+  }
+
+  private static TaxRate rate(Random random) {
+    return new TaxRate(BASIS_POINTS[random.nextInt(BASIS_POINTS.length)]);
+  }
+
+  private static TaxRate whole(Random random) {
+    int pick = random.nextInt(4);
+    return pick == 3 ? null : TaxRate.ofPercent(List.of(20, 5, 0).get(pick));
+  }
+
+  private static Order order(Amounts amounts, String voucher, OrderBillingTerms billing) {
+    long subtotal = amounts.lines.stream().mapToLong(QuotedLine::linePence).sum();
+    long fees = amounts.deliveryFeePence + amounts.serviceFeePence + amounts.tipPence;
+    return Order.placed(
+        new PlaceOrder(
+            "o", "c", null, 0, "r", "Oak", FulfilmentType.DELIVERY, null, amounts.lines, subtotal,
+            amounts.discountPence, amounts.deliveryFeePence, amounts.serviceFeePence, amounts.tipPence,
+            subtotal + fees - amounts.discountPence, voucher, null, null, null, null, null, null, null, null, billing, null),
+        1);
+  }
+}

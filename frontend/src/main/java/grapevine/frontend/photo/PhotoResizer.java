@@ -28,6 +28,7 @@ final class PhotoResizer {
     // Each size is made from the one before, to touch few pixels.
     BufferedImage decoded = BackgroundFill.behind(PhotoDecoder.pixelsOf(file));
     BufferedImage large = fitted(decoded, PhotoSize.LARGE, Exif.orientation(file.exif()));
+    file.profile().ifPresent(profile -> profile.convertToSrgb(large));
     BufferedImage medium = fitted(large, PhotoSize.MEDIUM, Exif.UPRIGHT);
     boolean isSharp = Math.min(medium.getWidth(), medium.getHeight()) >= PhotoSize.SMALL.pixels;
     return Map.of(

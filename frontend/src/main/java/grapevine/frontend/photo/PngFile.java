@@ -1,6 +1,7 @@
 package grapevine.frontend.photo;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * Walks through the chunks of a PNG file. Each PNG chunk has a length, a name, data and a checksum.
@@ -17,6 +18,7 @@ final class PngFile {
   static ValidatedImageFile check(byte[] file) {
     ByteBuffer bytes = ByteBuffer.wrap(file);
     ByteBuffer exif = ValidatedImageFile.NO_EXIF;
+    Optional<PngColourProfile> profile = Optional.empty();
     int at = FIRST_CHUNK;
     for (int chunks = 0; !ValidatedImageFile.has(file, at + 4, "IEND"); chunks++) {
       int length = bytes.getInt(at);
@@ -28,10 +30,12 @@ final class PngFile {
       }
       if (ValidatedImageFile.has(file, at + 4, "eXIf")) {
         exif = ValidatedImageFile.exif(file, at + 8, length);
+      } else if (ValidatedImageFile.has(file, at + 4, "iCCP")) {
+        profile = Optional.of(new PngColourProfile(ByteBuffer.wrap(file, at + 8, length)));
       }
       at += FRAME_BYTES + length;
     }
     return new ValidatedImageFile(
-        "png", bytes, bytes.getInt(FIRST_CHUNK + 8), bytes.getInt(FIRST_CHUNK + 12), exif);
+        "png", bytes, bytes.getInt(FIRST_CHUNK + 8), bytes.getInt(FIRST_CHUNK + 12), exif, profile);
   }
 }

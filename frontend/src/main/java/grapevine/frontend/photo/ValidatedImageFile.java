@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * An image file that has been checked to be complete and small enough to decode. The image decoders
@@ -14,9 +15,15 @@ import java.util.Locale;
  * @param format the format's name in ImageIO
  * @param picture the bytes up to the end of the picture; phones append videos and depth maps
  * @param exif the Exif metadata, which includes the orientation; empty if there is none
+ * @param profile the colour profile that the decoder does not apply itself
  */
 record ValidatedImageFile(
-    String format, ByteBuffer picture, int width, int height, ByteBuffer exif) {
+    String format,
+    ByteBuffer picture,
+    int width,
+    int height,
+    ByteBuffer exif,
+    Optional<PngColourProfile> profile) {
   /** Phones make 12 to 64 megapixels. */
   static final long PIXELS_MAX = 65_000_000;
 
@@ -40,6 +47,10 @@ record ValidatedImageFile(
           Reason.TOO_MANY_PIXELS,
           "One side of this picture has more than 32,000 pixels. Crop it, and upload the new file.");
     }
+  }
+
+  ValidatedImageFile(String format, ByteBuffer picture, int width, int height, ByteBuffer exif) {
+    this(format, picture, width, height, exif, Optional.empty());
   }
 
   /** Finds the format by the content, and checks the file without decoding it. */

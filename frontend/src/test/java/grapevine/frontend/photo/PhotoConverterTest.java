@@ -26,6 +26,8 @@ import java.awt.image.ComponentColorModel;
 import java.awt.image.DataBuffer;
 import java.awt.image.Raster;
 import java.awt.image.WritableRaster;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterInputStream;
 import javax.imageio.IIOImage;
 import org.junit.jupiter.api.Test;
 
@@ -137,6 +140,19 @@ class PhotoConverterTest {
         Pictures.withSegment(
             file(picture, "jpeg", false), 0xe2, joined(latin("ICC_PROFILE\0\1\1"), profile));
     assertPlain("linear light", file, Color.GRAY);
+  }
+
+  /** An iPhone's screenshots are PNG files in Display P3. */
+  @Test
+  void the_colour_profile_of_a_png_is_applied_unless_it_is_damaged() throws IOException {
+    byte[] profile = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
+    BufferedImage picture = new BufferedImage(64, 48, BufferedImage.TYPE_3BYTE_BGR);
+    filled(picture.getRaster(), 255, 55, 0);
+    byte[] png = file(picture, "png", false);
+
+    assertPlain("linear light", withProfile(png, profile), new Color(255, 128, 0));
+    assertPlain("cut off", withProfile(png, Arrays.copyOf(profile, 200)), new Color(255, 55, 0));
+    assertPlain("huge", withProfile(png, new byte[5_000_000]), new Color(255, 55, 0));
   }
 
   @Test
@@ -271,6 +287,12 @@ class PhotoConverterTest {
 
   private static Color pixel(BufferedImage small, int quarter) {
     return new Color(small.getRGB(40 + quarter % 2 * 160, 40 + quarter / 2 * 160));
+  }
+
+  private static byte[] withProfile(byte[] png, byte[] profile) throws IOException {
+    try (var packed = new DeflaterInputStream(new ByteArrayInputStream(profile))) {
+      return CraftedPictures.withChunk(png, "iCCP", joined(latin("P3\0\0"), packed.readAllBytes()));
+    }
   }
 
   private static void assertPlain(String what, byte[] file, Color colour) {

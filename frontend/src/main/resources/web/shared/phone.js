@@ -8,7 +8,7 @@ const DIGITS_MAX = 20;
 /** The first number in the text as a tel: address (RFC 3966); null if there is none. */
 export function dial(text) {
   // Numbers copied from contacts have invisible marks of the writing direction.
-  const plain = text.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/\p{Pd}/gu, '-');
+  const plain = text.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/[\p{Pd}\u2212\u30fc]/gu, '-').replace(/\p{Nd}/gu, digitValue);
   for (const found of plain.matchAll(NUMBER)) {
     const number = digits(found[0]);
     if (number.length >= DIGITS_MIN && number.length <= DIGITS_MAX) {
@@ -19,8 +19,17 @@ export function dial(text) {
   return null;
 }
 
-/** Without the zero that is dialled only inside the country, as in +44 (0)20. */
+/** Arabic, Persian and Indian keyboards have digits of their own. Unicode has each script's in a row, from 0 to 9. */
+function digitValue(digit) {
+  let before = 0;
+  while (/\p{Nd}/u.test(String.fromCodePoint(digit.codePointAt(0) - before - 1))) {
+    before++;
+  }
+  return before % 10;
+}
+
+/** Without the zero that is dialled only inside the country, as in +44 (0)20. Italy's zero is dialled from abroad too. */
 function digits(written) {
-  const number = written.replace(/[^\d+]/g, '').replace(/^00/, '+').replace(/^\+440/, '+44');
+  const number = written.replace(/^((?:\+|00)(?!39)\d{1,3}[\s)]*)\(0\)/, '$1').replace(/[^\d+]/g, '').replace(/^00/, '+').replace(/^\+440/, '+44');
   return number.charAt(0) + number.slice(1).replaceAll('+', '');
 }

@@ -6,6 +6,7 @@ import grapevine.ordering.IndexedFields;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.text.EmailParser;
 
 /**
  * Sets or removes a person's email address. Of several updates to one person's email address, the
@@ -16,9 +17,6 @@ import grapevine.ordering.OperationType;
  */
 public record SetEmail(String person, String email, String sender, long atMillis)
     implements Operation {
-  /** RFC 5321 allows no longer address. */
-  public static final int CHARS_MAX = 254;
-
   public static final OperationKind KIND = new OperationKind(70, "email");
   static final OperationType TYPE =
       new OperationType("set-email", SetEmail.class)
@@ -27,7 +25,7 @@ public record SetEmail(String person, String email, String sender, long atMillis
 
   public SetEmail {
     Bounds.required("person", person, Bounds.ID_CHARS);
-    Bounds.optional("email", email, CHARS_MAX);
+    Bounds.optional("email", email, EmailParser.CHARS_MAX);
     Bounds.optional("sender", sender, Bounds.ID_CHARS);
   }
 }

@@ -1,13 +1,18 @@
 package grapevine.ordering.text;
 
 import java.net.IDN;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads an email address as people type or paste it. */
 public final class EmailParser {
-  private static final int CHARS_MAX = 254;
+  /** RFC 5321 allows no longer address. */
+  public static final int CHARS_MAX = 254;
+
   private static final int NAME_CHARS_MAX = 64;
   private static final Pattern NAMED = Pattern.compile("(?:\"[^\"]*\"|[^<>\"])*<([^<>]*)>[.,;]?");
 
@@ -15,6 +20,7 @@ public final class EmailParser {
   private static final Pattern NAME =
       Pattern.compile("[a-z0-9#$&'*+/=?^_`{|}~-]+(\\.[a-z0-9#$&'*+/=?^_`{|}~-]+)*");
 
+  private static final Pattern LINK = Pattern.compile("mailto: ?([^?]*).*");
   private static final Pattern DOMAIN = Pattern.compile("([a-z0-9-]+\\.)+[a-z][a-z0-9-]+");
 
   private EmailParser() {}
@@ -28,12 +34,16 @@ public final class EmailParser {
     if (typed.length() > 2 * CHARS_MAX) {
       throw tooLong();
     }
-    String text = TextCleaner.narrow(typed).toLowerCase(Locale.ROOT);
+    // A Turkish keyboard's capital i would get a second dot, and a Chinese one has its own stop.
+    String text =
+        TextCleaner.narrow(typed)
+            .replace('\u0130', 'i')
+            .replace('\u3002', '.')
+            .replaceAll("[\u201c-\u201e]", "\"")
+            .toLowerCase(Locale.ROOT);
     Matcher named = NAMED.matcher(text);
     String[] parts =
-        (named.matches() ? named.group(1) : text)
-            .strip()
-            .replaceFirst("^mailto: ?([^?]*).*", "$1")
+        outOfLink((named.matches() ? named.group(1) : text).strip())
             .replaceAll("^\"|[\".,; ]+$", "")
             .replaceAll(" ?([@.]) ?", "$1")
             .split("@", -1);
@@ -45,13 +55,22 @@ public final class EmailParser {
     }
     if (!NAME.matcher(parts[0]).matches() || parts[0].contains("=?")) {
       throw new IllegalArgumentException(
-          "Check the part before the @. It needs letters or digits, and cannot have spaces, accents, commas or two dots in a row.");
+          "Check the part before the @. It needs the letters a to z or digits, and cannot have spaces, accents, commas or two dots in a row.");
     }
     String address = parts[0] + "@" + domain(parts[1]);
     if (parts[0].length() > NAME_CHARS_MAX || address.length() > CHARS_MAX) {
       throw tooLong();
     }
     return address;
+  }
+
+  /** Empty if the text is no address. */
+  public static Optional<String> tryParse(String typed) {
+    try {
+      return Optional.of(parse(typed));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   /** The same text for the spellings that large providers deliver to one mailbox. */
@@ -64,7 +83,22 @@ public final class EmailParser {
         : name + domain;
   }
 
+  /** The address in a mailto link (RFC 6068), where a plus is no space. Other text stays. */
+  private static String outOfLink(String text) {
+    Matcher link = LINK.matcher(text);
+    if (!link.matches()) {
+      return text;
+    }
+    String escaped = link.group(1).replaceAll("%(?![0-9a-f]{2})", "%25").replace("+", "%2b");
+    return URLDecoder.decode(escaped, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
+  }
+
   private static String domain(String typed) {
+    // The JDK follows IDNA 2003, which respells these two letters. That gives another domain.
+    if (typed.contains("\u00df") || typed.contains("\u03c2")) {
+      throw new IllegalArgumentException(
+          "The part after the @ cannot have \u00df or \u03c2 here. If your domain has one, write it in the form that begins with xn--.");
+    }
     try {
       String ascii = IDN.toASCII(typed, IDN.USE_STD3_ASCII_RULES);
       if (DOMAIN.matcher(ascii).matches()) {

@@ -14,8 +14,7 @@ public final class SearchTerm {
   /** Fewer digits can be anything. */
   private static final int PHONE_DIGITS_MIN = 4;
 
-  private static final Pattern PHONE = Pattern.compile("[0-9 ()+./-]+");
-  private static final Pattern NO_DIGITS = Pattern.compile("[^0-9]+");
+  private static final Pattern PHONE = Pattern.compile("[\\p{Nd} ()+./-]+");
   private static final Pattern DIALLED_FIRST = Pattern.compile("^(00)?440?|^0");
   private static final Pattern UNHEARD = Pattern.compile("['.,]");
 
@@ -77,8 +76,14 @@ public final class SearchTerm {
     return Stream.of(digits, national).filter(each -> each.length() >= PHONE_DIGITS_MIN).toList();
   }
 
+  /** As 0 to 9, because Arabic, Persian and Indian keyboards have digits of their own. */
   private static String digits(String phone) {
-    return NO_DIGITS.matcher(TextCleaner.narrow(phone)).replaceAll("");
+    StringBuilder digits = new StringBuilder();
+    phone
+        .codePoints()
+        .filter(Character::isDigit)
+        .forEach(c -> digits.append(Character.digit(c, 10)));
+    return digits.toString();
   }
 
   /** Nobody hears an apostrophe on the phone. */

@@ -20,11 +20,25 @@ class EmailParserTest {
             "mailto:ann.lee@example.org?subject=Hello",
             "<mailto:ann.lee@example.org>",
             "ann.lee@example.org.",
+            "mailto:ann.lee%40example.org",
+            "ann\u3002lee\uff20example\u3002org\u3002",
+            "\u201cann.lee@example.org\u201d",
+            "\u202aann.lee@example.org\u202c",
             "\u200bann.lee\uff20example.org\u00a0")) {
       assertThat(EmailParser.parse(typed)).as(typed).isEqualTo("ann.lee@example.org");
     }
     assertThat(EmailParser.parse("o\u2019neil+food@b\u00fccher.example"))
         .isEqualTo("o'neil+food@xn--bcher-kva.example");
+  }
+
+  @Test
+  void an_address_from_abroad_never_becomes_somebody_elses() {
+    assertThat(EmailParser.parse("\u0130pek@GMA\u0130L.COM")).isEqualTo("ipek@gmail.com");
+    assertThat(EmailParser.parse("mailto:ann%2Bfood+1@example.org"))
+        .isEqualTo("ann+food+1@example.org");
+    assertThat(EmailParser.parse("ivan@пример.рф")).isEqualTo("ivan@xn--e1afmkfd.xn--p1ai");
+    assertThatThrownBy(() -> EmailParser.parse("ann@straße.example")).hasMessageContaining("xn--");
+    assertThatThrownBy(() -> EmailParser.parse("иван@example.org")).hasMessageContaining("a to z");
   }
 
   @Test

@@ -96,7 +96,7 @@ class MailPageTest {
     browser.type("[name=name]", "ada@example.org");
     browser.type("[name=password]", Workers.PASSWORD);
     browser.click("//button[.='Log in']");
-    browser.awaitText(".login", "not your email address");
+    browser.awaitText(".login", "only after you have confirmed it");
     browser.type("[name=name]", "Ada");
     browser.type("#sign-up-email", "ada.example.org");
     browser.click("//button[.='Sign up']");

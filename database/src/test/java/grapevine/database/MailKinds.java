@@ -63,6 +63,7 @@ final class MailKinds {
         new MailQuery.GetRecipient(GUEST),
         new MailQuery.GetRecipient(ACCOUNT),
         new MailQuery.GetOrderStatusText(DerivedIds.orderId(Hash128.of(PaymentKinds.PAID))),
+        new MailQuery.FindAddressHolders(HASHES.address()),
         new MailQuery.ListMails());
   }
 

@@ -108,8 +108,9 @@ final class PublicApi {
     PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key.clusterId());
     deliveries.addTo(router);
     MessageRoutes.addTo(router, calls);
-    PasswordCheck passwords = AccountRoutes.addTo(router, calls, operators, signer);
-    MailRoutes.addTo(router, calls, operators, passwords, new MailTokensAndHashes(key));
+    MailTokensAndHashes mailKeys = new MailTokensAndHashes(key);
+    PasswordCheck passwords = AccountRoutes.addTo(router, calls, operators, mailKeys, signer);
+    MailRoutes.addTo(router, calls, operators, passwords, mailKeys);
     new ErasureApi(calls, operators, passwords).addTo(router);
     new PersonalDataApi(calls, operators).addTo(router);
     new PrivacyNoticeApi(calls).addTo(router);

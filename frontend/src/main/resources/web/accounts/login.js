@@ -14,7 +14,7 @@ import {changePassword} from './password.js';
  *   account and whether it has an address to confirm
  */
 export function loginForm({role = null, canSignUp = true, done}) {
-  const name = field('Username', {name: 'name', required: true, autocomplete: 'username'});
+  const name = field('Username', {name: 'name', required: true, autocomplete: 'username'}, 'To log in, you can also use your confirmed email address.');
   const password = field('Password', {name: 'password', type: 'password', required: true,
     autocomplete: 'current-password'}, canSignUp ? 'To sign up, use at least 8 characters.' : '');
   const email = canSignUp && signUpEmail();
@@ -40,7 +40,7 @@ export function loginForm({role = null, canSignUp = true, done}) {
         name.input.focus();
       } else {
         const isAddress = action === logIn && problem.status === 401 && name.input.value.includes('@');
-        said.replaceChildren(notice('bad', h('p', {}, problem.message, isAddress && ' Log in with your username, not your email address.')));
+        said.replaceChildren(notice('bad', h('p', {}, problem.message, isAddress && ' An email address works only after you have confirmed it.')));
       }
     } finally {
       buttons.forEach(each => (each.disabled = false));

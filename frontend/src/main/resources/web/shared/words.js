@@ -1,7 +1,7 @@
 // User-facing messages for the API's problem codes. For a code that is not listed here, the page shows the API's own detail.
 
 const WORDS = {
-  CREDENTIALS_WRONG: 'Incorrect username or password.',
+  CREDENTIALS_WRONG: 'Incorrect username or password. After 10 failed attempts, wait 15 minutes.',
   TOO_MANY_ATTEMPTS: 'Too many failed login attempts. Wait 15 minutes, then check your username and password.',
   LOGIN_REQUIRED: 'Log in first.',
   SESSION_INVALID: 'Your session has expired. Log in again.',

@@ -256,7 +256,9 @@ public enum ProblemCode {
       "There is no disk space for new data",
       "Nothing was changed. Reading still works. Try again when the operator has freed disk space."),
   CREDENTIALS_WRONG(
-      401, "Name or password is wrong", "Check the name and the password, and log in again."),
+      401,
+      "Name or password is wrong",
+      "Check the name and the password, and log in again. After 10 failed logins, wait 15 minutes."),
   ACCOUNT_UNKNOWN(404, "No such account", "Check how the name is spelled."),
   TOO_MANY_ATTEMPTS(
       429,

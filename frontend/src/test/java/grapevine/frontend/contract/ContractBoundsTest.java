@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
+import grapevine.ordering.text.EmailParser;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +15,7 @@ class ContractBoundsTest {
   @Test
   void texts_have_the_same_maximum_length() {
     assertLimit(Bounds.ID_CHARS, "Id");
+    assertLimit(EmailParser.CHARS_MAX, "LoginRequest.name", "ResetRequest.name");
     assertLimit(
         Bounds.NAME_CHARS,
         "ShortText",
@@ -25,7 +27,6 @@ class ContractBoundsTest {
         "DeliverTo.phone",
         "VatRequest.name",
         "ErasureRequest.account",
-        "ResetRequest.name",
         "?Cuisine",
         "?Search",
         "?With",

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.outbox.Action;
 import java.util.List;
 
-/** Queries about mail, and their answers. All these queries need feature level 6. */
+/** Queries about mail, and their answers. All these queries need at least feature level 6. */
 public sealed interface MailQuery<A extends Answer> extends Query<A> {
 
   record GetRecipient(String person) implements MailQuery<FoundRecipient> {
@@ -17,6 +18,32 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
   }
 
   record FoundRecipient(Recipient recipient, boolean mailIsOn) implements Answer {}
+
+  /**
+   * Finds the accounts whose last confirmed address has this hash. Needs feature level 7.
+   *
+   * @param address as in {@link MailTokensAndHashes.Hashes}
+   */
+  record FindAddressHolders(String address) implements MailQuery<FoundAddressHolders> {
+    public FindAddressHolders {
+      Bounds.required("address", address, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param holders the account that has confirmed the address last comes first
+   */
+  record FoundAddressHolders(List<AddressHolder> holders) implements Answer {
+    public FoundAddressHolders {
+      holders = List.copyOf(holders);
+    }
+  }
+
+  /**
+   * @param account with the data needed to log in
+   * @param email the account's present address, which may have replaced the confirmed one
+   */
+  record AddressHolder(Account account, String email) {}
 
   /** Reads an order's status for a visitor who has opened the link in an email about that order. */
   @JsonTypeName("get-order-news")

@@ -3,8 +3,11 @@ package grapevine.ordering.mail;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
@@ -14,6 +17,7 @@ import grapevine.ordering.outbox.Task;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantCaches;
+import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.shops.ShopReader;
@@ -23,6 +27,7 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.text.TextCleaner;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +57,22 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
           .<Answer>map(MailQuery.FoundOrderStatusText::new)
           .orElseGet(OrderQueryHandler::unknown);
     }
+    if (query instanceof MailQuery.FindAddressHolders find) {
+      return holders(find.address());
+    }
     return new MailQuery.FoundMails(mails());
+  }
+
+  private MailQuery.FoundAddressHolders holders(String address) throws CommittedState.Outdated {
+    List<MailQuery.AddressHolder> holders = new ArrayList<>();
+    for (String id : MailStorageSchema.<CommittedState.Outdated>holders(address, facts::find)) {
+      Optional<Account> account = facts.account(id).filter(Account::canLogIn);
+      Optional<SetEmail> email = new ContactReader(facts).email(id);
+      if (account.isPresent() && email.isPresent()) {
+        holders.add(new MailQuery.AddressHolder(account.get(), email.get().email()));
+      }
+    }
+    return new MailQuery.FoundAddressHolders(holders);
   }
 
   Optional<OrderStatusText> news(String orderId) throws CommittedState.Outdated {
@@ -62,13 +82,15 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
     }
     Order order = found.get().order();
     String phone =
-        receipts
-            .kitchens()
-            .find(order.restaurantId())
-            .map(run -> run.restaurant().shownProfile().phone())
+        profile(order.restaurantId())
+            .map(RestaurantProfile::phone)
             .filter(text -> !text.isBlank())
             .orElse(null);
     return Optional.of(OrderStatusText.of(order, receipts.of(order), phone));
+  }
+
+  Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {
+    return receipts.kitchens().find(restaurantId).map(run -> run.restaurant().shownProfile());
   }
 
   /**

@@ -4,14 +4,12 @@ import grapevine.ordering.ErasedValues;
 import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The stored facts about email, and their keys. These facts and keys are stored on disk, so they
@@ -19,6 +17,9 @@ import java.util.stream.Stream;
  * for erasure with {@link ErasedValues#audienceOf}.
  */
 public final class MailStorageSchema {
+  /** How many accounts an address leads to. */
+  public static final int HOLDERS_MAX = 5;
+
   private MailStorageSchema() {}
 
   /** The address that a person has confirmed last, as in {@link MailTokensAndHashes.Hashes}. */
@@ -39,7 +40,6 @@ public final class MailStorageSchema {
    * @param turn the one that has confirmed last has the highest
    */
   private record AddressOwner(String accountId, long turn, String audience) {
-    static final int COUNT_MAX = 5;
     static final AddressOwner NOBODY = new AddressOwner(null, 0, null);
   }
 
@@ -52,7 +52,7 @@ public final class MailStorageSchema {
   /**
    * The mails about one order that an unconfirmed mailbox may get.
    *
-   * @param tasks the id of one task for each occasion
+   * @param tasks the ids of their tasks by occasion, which has a number behind it if it repeats
    * @param refusedTask the last task that a limit has kept back, for {@code hindrance}; or null
    */
   record AllowedMails(
@@ -67,17 +67,26 @@ public final class MailStorageSchema {
     return ForcedStorageSchema.key("mail-confirmed", personId);
   }
 
-  /** The accounts that have confirmed an address, the last first. */
-  static Stream<String> holders(String address, ForcedState state) {
-    return places(address, state).stream()
-        .sorted(Comparator.comparingLong(AddressOwner::turn).reversed())
-        .map(AddressOwner::accountId)
-        .filter(Objects::nonNull);
+  /** The accounts whose last confirmed address this is. The last to confirm it comes first. */
+  static <E extends Exception> List<String> holders(String address, FactSource<E> facts) throws E {
+    List<AddressOwner> places = places(address, facts);
+    places.sort(Comparator.comparingLong(AddressOwner::turn).reversed());
+    List<String> holders = new ArrayList<>();
+    for (AddressOwner place : places) {
+      if (place.accountId != null
+          && facts
+              .find(confirmedKey(place.accountId), ConfirmedAddress.class)
+              .filter(last -> last.address.equals(address))
+              .isPresent()) {
+        holders.add(place.accountId);
+      }
+    }
+    return holders;
   }
 
   /** The account keeps its place, or takes that of the one that has confirmed longest ago. */
   static void addHolder(String address, String accountId, ForcedState state) {
-    List<AddressOwner> places = places(address, state);
+    List<AddressOwner> places = MailStorageSchema.<RuntimeException>places(address, state::find);
     Comparator<AddressOwner> byTurn = Comparator.comparingLong(AddressOwner::turn);
     AddressOwner replaced =
         places.stream()
@@ -92,14 +101,14 @@ public final class MailStorageSchema {
             ErasedValues.audienceOf(accountId)));
   }
 
-  private static List<AddressOwner> places(String address, ForcedState state) {
-    return IntStream.range(0, AddressOwner.COUNT_MAX)
-        .mapToObj(
-            place ->
-                state
-                    .find(holderKey(address, place), AddressOwner.class)
-                    .orElse(AddressOwner.NOBODY))
-        .toList();
+  private static <E extends Exception> List<AddressOwner> places(
+      String address, FactSource<E> facts) throws E {
+    List<AddressOwner> places = new ArrayList<>();
+    for (int place = 0; place < HOLDERS_MAX; place++) {
+      places.add(
+          facts.find(holderKey(address, place), AddressOwner.class).orElse(AddressOwner.NOBODY));
+    }
+    return places;
   }
 
   private static String holderKey(String address, int place) {

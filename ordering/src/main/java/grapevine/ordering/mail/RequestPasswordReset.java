@@ -54,15 +54,7 @@ public record RequestPasswordReset(
   }
 
   private static Stream<String> holders(String address, ForcedState state) {
-    return MailStorageSchema.holders(address, state)
-        .filter(
-            id ->
-                state
-                    .find(
-                        MailStorageSchema.confirmedKey(id),
-                        MailStorageSchema.ConfirmedAddress.class)
-                    .filter(last -> last.address().equals(address))
-                    .isPresent());
+    return MailStorageSchema.<RuntimeException>holders(address, state::find).stream();
   }
 
   private void mail(Account account, ForcedState state) {

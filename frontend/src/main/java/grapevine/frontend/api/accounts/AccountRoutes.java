@@ -5,6 +5,7 @@ import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.Router;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.mail.MailTokensAndHashes;
 
 /** Registers the routes for names, accounts, sessions, owners, staff and one-time links. */
 public final class AccountRoutes {
@@ -15,12 +16,13 @@ public final class AccountRoutes {
       Router router,
       ClusterEndpointWrapper calls,
       OperatorPermissions operators,
+      MailTokensAndHashes keys,
       SessionSigner signer) {
     PasswordHasher passwords = new PasswordHasher(Argon2id::fastest, calls.clock());
     new NameApi(calls).addTo(router);
     new AccountApi(calls, operators, passwords).addTo(router);
     FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);
-    new SessionApi(calls, passwords, attempts, signer).addTo(router);
+    new SessionApi(calls, passwords, attempts, keys, signer).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
     new OneTimeLinkApi(calls, operators, signer).addTo(router);

@@ -3,7 +3,6 @@ package grapevine.frontend.api.accounts;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.Account;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,35 +13,27 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
 
   /** Refuses the request at its field {@code password} unless this is the account's. */
   public CompletableFuture<Void> require(ApiCallContext call, String name, String password) {
-    return account(call, name, password)
+    return attempts
+        .attempt(
+            call.request().remoteAddress(),
+            name,
+            () -> isRight(call, name, password),
+            Boolean::booleanValue)
         .thenAccept(
-            account -> {
-              if (account.isEmpty()) {
+            isRight -> {
+              if (!isRight) {
                 throw ProblemCode.FIELD_INVALID.refusedAt("/password", "The password is wrong.");
               }
             });
   }
 
-  /** Empty if name or password is wrong. That counts as a failed login. */
-  CompletableFuture<Optional<Account>> account(ApiCallContext call, String name, String password) {
-    return attempts.attempt(
-        call.request().remoteAddress(),
-        name,
-        () -> verified(call, name, password),
-        Optional::isPresent);
-  }
-
-  /** Takes as long for a name without an account, so that timing does not reveal names. */
-  private CompletableFuture<Optional<Account>> verified(
-      ApiCallContext call, String name, String password) {
+  private CompletableFuture<Boolean> isRight(ApiCallContext call, String name, String password) {
     return AccountApi.find(call, name)
         .thenCompose(
             found -> {
-              Optional<Account> account = found.filter(Account::canLogIn);
               call.request().giveUpPlace();
-              return passwords
-                  .isRight(password, account.map(Account::passwordHash))
-                  .thenApply(isRight -> account.filter(same -> isRight));
+              return passwords.isRight(
+                  password, found.filter(Account::canLogIn).map(Account::passwordHash));
             });
   }
 }

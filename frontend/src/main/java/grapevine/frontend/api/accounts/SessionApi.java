@@ -22,6 +22,8 @@ import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.mail.MailTokensAndHashes;
+import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.TextCleaner;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -36,6 +38,7 @@ record SessionApi(
     ClusterEndpointWrapper calls,
     PasswordHasher passwords,
     FailedLoginLimits attempts,
+    MailTokensAndHashes keys,
     SessionSigner signer) {
 
   void addTo(Router router) {
@@ -53,12 +56,14 @@ record SessionApi(
   /**
    * The body of a login request. A password of the wrong length is accepted here, and then simply
    * does not match.
+   *
+   * @param name that of the account, or its confirmed email address
    */
   record LoginRequest(String name, String password) {
     LoginRequest {
       boolean isThere = name != null && password != null;
       if (!isThere
-          || TextCleaner.length(name) > Bounds.NAME_CHARS
+          || TextCleaner.length(name) > EmailParser.CHARS_MAX
           || password.length() > Bounds.NOTE_CHARS) {
         throw new IllegalArgumentException(
             "name and password are required, and must not be too long");
@@ -67,7 +72,7 @@ record SessionApi(
 
     @Override
     public String toString() {
-      return "login of " + name;
+      return "a login";
     }
   }
 
@@ -87,7 +92,7 @@ record SessionApi(
         request,
         call -> {
           LoginRequest body = JsonBody.read(request, LoginRequest.class);
-          return new PasswordCheck(passwords, attempts)
+          return new LoginCheck(passwords, attempts, keys)
               .account(call, body.name(), body.password())
               .thenApply(
                   account ->

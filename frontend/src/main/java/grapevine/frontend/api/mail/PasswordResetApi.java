@@ -28,7 +28,7 @@ record PasswordResetApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) 
 
   record ResetRequest(String name) {
     ResetRequest {
-      Bounds.required("name", name, Bounds.NAME_CHARS);
+      Bounds.required("name", name, EmailParser.CHARS_MAX);
     }
   }
 
@@ -53,10 +53,6 @@ record PasswordResetApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) 
 
   /** The keyed hash of the address. Null if the text is none: then it can only be a name. */
   private String addressIn(String typed) {
-    try {
-      return keys.hashes(EmailParser.parse(typed)).address();
-    } catch (IllegalArgumentException e) {
-      return null;
-    }
+    return EmailParser.tryParse(typed).map(email -> keys.hashes(email).address()).orElse(null);
   }
 }

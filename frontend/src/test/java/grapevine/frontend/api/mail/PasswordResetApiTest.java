@@ -137,6 +137,20 @@ class PasswordResetApiTest extends MailFixture {
     assertThat(sent()).isEmpty();
   }
 
+  @Test
+  void changing_the_password_ends_mailed_links_and_those_of_an_operator() {
+    Person ann = confirmedAnn();
+    String mailed = resetLink();
+    String given =
+        takeaway.operator().post("/v1/links", "{'purpose':'RESET','account':'Ann'}").text("secret");
+
+    String body = "{'oldPassword':'%s','password':'four other new words'}";
+    done(ann.put("/v1/password", body.formatted(FakeCluster.PASSWORD)));
+
+    assertGone(mailed);
+    assertGone(given);
+  }
+
   private Person confirmedAnn() {
     Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
     done(confirm(link(ann, ANN), FakeCluster.PASSWORD));

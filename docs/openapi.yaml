@@ -4453,8 +4453,10 @@ paths:
       summary: Log in
       x-roles: [anybody]
       description: >-
-        Returns a session that is valid for 12 hours. Within 15 minutes, each front end allows 10 failed logins per account name and 100 per IP
-        address.
+        Returns a session that is valid for 12 hours. Within 15 minutes, each front end allows 10 failed logins per account name or email
+        address, and 100 per IP address. Failures by name and by email address also count together: after 10, even the account's right password gets
+        a 401, because a 429 would show whose address it is. Of the last five accounts that have confirmed one address, the password decides which
+        logs in.
       requestBody:
         required: true
         content:
@@ -5937,6 +5939,7 @@ components:
         description: {type: [string, 'null'], maxLength: 1000}
         address: {type: [string, 'null'], maxLength: 500}
         phone: {type: [string, 'null'], maxLength: 100}
+        email: {type: [string, 'null'], maxLength: 508, description: The Reply-To address of emails about orders. It is public. Needs feature level 7}
         postcode: {type: [string, 'null'], maxLength: 100}
         latitude: {type: [number, 'null'], minimum: -90, maximum: 90}
         longitude: {type: [number, 'null'], minimum: -180, maximum: 180}
@@ -5961,6 +5964,7 @@ components:
         description: {type: string}
         address: {type: string}
         phone: {type: string}
+        email: {type: string}
         postcode: {type: string}
         latitude: {type: number, description: Latitude and longitude are absent if only the postcode district is known}
         longitude: {type: number}
@@ -7856,7 +7860,7 @@ components:
       additionalProperties: false
       required: [name, password]
       properties:
-        name: {$ref: '#/components/schemas/ShortText'}
+        name: {type: string, minLength: 1, maxLength: 254, description: 'The name of the account or, from feature level 7, its confirmed email address'}
         password: {type: string, maxLength: 500}
     LoggedIn:
       type: object
@@ -8092,7 +8096,7 @@ components:
       additionalProperties: false
       required: [name]
       properties:
-        name: {type: string, minLength: 1, maxLength: 100, description: 'The name of the account, or its confirmed email address'}
+        name: {type: string, minLength: 1, maxLength: 254, description: 'The name of the account, or its confirmed email address'}
     ResetAsked:
       type: object
       additionalProperties: false

@@ -148,7 +148,7 @@ final class KitchenKinds {
         50_000,
         isPlaced && some.chance(0.5) ? List.of() : List.of("ZE1"),
         20,
-        List.of());
+        List.of(), null);
   }
 
   private static String restaurant(Universe some) {

@@ -92,7 +92,7 @@ class OwnRestaurantsTest {
                 3_000,
                 List.of(),
                 20,
-                List.of()),
+                List.of(), null),
             1));
     return id;
   }

@@ -38,7 +38,7 @@ export async function mailView({leaving}) {
   show(first);
   return [
     h('h1', {}, 'Email'),
-    h('p', {}, 'Customers get order confirmations, updates when an order is declined or delayed, and password reset links. Start every replica manager with ',
+    h('p', {}, 'Customers get order confirmations, updates when an order is declined, delayed, changed or refunded, and password reset links. Start every replica manager with ',
       h('code', {}, '--mail-server'), ' first.'),
     !settings.publicUrl && notice('warn', h('p', {}, 'Emails contain links, so first enter this site’s public address in the ', h('a', {href: address('settings')}, 'settings'), '.')),
     saving({

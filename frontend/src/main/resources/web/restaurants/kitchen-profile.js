@@ -77,6 +77,8 @@ function said(profile) {
     `For example: Pizza, Fish and chips. Up to ${CUISINES_MAX}.`);
   const phone = field('Phone (optional)', {id: 'phone', type: 'tel', value: profile.phone ?? '', autocomplete: 'tel'},
     'Customers can call this number to ask about allergens.');
+  const email = field('Email (optional)', {id: 'reply-to', value: profile.email ?? '', inputmode: 'email', autocomplete: 'email', autocapitalize: 'none', spellcheck: 'false'},
+    'Replies to emails about orders go to this address. Anybody can see it.');
   const street = field('Address (optional)', {id: 'address', value: profile.address ?? '', autocomplete: 'street-address'});
   const description = field('Description (optional)', {tag: 'textarea', id: 'description', value: profile.description ?? '', rows: 3});
   const delivery = checkbox('We deliver', {id: 'delivery', checked: profile.delivery});
@@ -86,8 +88,8 @@ function said(profile) {
   how.addEventListener('change', () => delivery.input.setCustomValidity(''));
   const text = each => each.input.value.trim();
   return {
-    fields: {'/name': name, '/postcode': postcode, '/cuisines': cuisines, '/phone': phone, '/address': street, '/description': description},
-    content: [name, postcode, cuisines, phone, street, description, how],
+    fields: {'/name': name, '/postcode': postcode, '/cuisines': cuisines, '/phone': phone, '/email': email, '/address': street, '/description': description},
+    content: [name, postcode, cuisines, phone, email, street, description, how],
     read() {
       if (!delivery.input.checked && !collection.input.checked) {
         delivery.input.setCustomValidity('Choose delivery, collection, or both.');
@@ -96,7 +98,7 @@ function said(profile) {
       }
       return {
         name: text(name), cuisines: listOf(cuisines.input.value).map(each => each.toLowerCase().replaceAll(' ', '-')),
-        phone: text(phone), address: text(street), description: text(description), postcode: text(postcode),
+        phone: text(phone), email: text(email), address: text(street), description: text(description), postcode: text(postcode),
         delivery: delivery.input.checked, collection: collection.input.checked,
       };
     },

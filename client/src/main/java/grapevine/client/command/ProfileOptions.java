@@ -40,6 +40,9 @@ final class ProfileOptions {
   @Option(names = "--phone", paramLabel = "NUMBER", description = "Phone number for customers.")
   private String phone;
 
+  @Option(names = "--email", paramLabel = "ADDRESS", description = "Where customers' replies go.")
+  private String email;
+
   @Option(names = "--delivery", negatable = true, description = "Whether it delivers.")
   private Boolean delivery;
 
@@ -76,6 +79,7 @@ final class ProfileOptions {
         String description,
         String address,
         String phone,
+        String email,
         String postcode,
         Double latitude,
         Double longitude,
@@ -91,6 +95,7 @@ final class ProfileOptions {
             description,
             address,
             phone,
+            email,
             postcode,
             latitude,
             longitude,

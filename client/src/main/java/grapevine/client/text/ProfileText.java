@@ -15,6 +15,7 @@ public final class ProfileText {
       Double latitude,
       Double longitude,
       String phone,
+      String email,
       boolean delivery,
       boolean collection,
       Long radiusMetres,
@@ -33,6 +34,7 @@ public final class ProfileText {
     add(lines, screen, "Postcode", profile.postcode());
     add(lines, screen, "Position", position(profile));
     add(lines, screen, "Phone", profile.phone());
+    add(lines, screen, "Email", profile.email());
     add(lines, screen, "Delivery", delivery(profile));
     add(lines, screen, "Collection", profile.collection() ? "yes" : "no");
     add(lines, screen, "Preparation", profile.preparationMinutes() + " minutes");

@@ -4,6 +4,7 @@ import static grapevine.frontend.fake.Shop.done;
 
 import grapevine.frontend.http.AccessSettings;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.Payment;
@@ -16,6 +17,7 @@ import grapevine.ordering.payments.RefreshPayment;
 import grapevine.stripe.StripeEvents;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -44,20 +46,25 @@ public final class OnlinePayments {
    * @param between stands between the outbox and the provider
    */
   public OnlinePayments(RunningFrontEnd frontEnd, UnaryOperator<PaymentProvider> between) {
+    this(frontEnd, between, Map.of());
+  }
+
+  /**
+   * @param others perform the tasks that are not about payments, such as mails
+   */
+  public OnlinePayments(
+      RunningFrontEnd frontEnd,
+      UnaryOperator<PaymentProvider> between,
+      Map<Task.Kind, ActionPerformer> others) {
     this.frontEnd = frontEnd;
     provider = new InMemoryPaymentProvider(frontEnd::nowMillis);
     frontEnd.cluster().raiseLevel();
     frontEnd.cluster().force(new ChangeSettings(null, null, null, null, true, null, null, null));
     PaymentProvider called = between.apply(provider);
-    outbox =
-        frontEnd
-            .cluster()
-            .outbox(
-                Map.of(
-                    Task.Kind.PAYMENT,
-                    new PaymentPerformer(called),
-                    Task.Kind.RECONCILIATION,
-                    new Reconciler(called)));
+    Map<Task.Kind, ActionPerformer> performers = new HashMap<>(others);
+    performers.put(Task.Kind.PAYMENT, new PaymentPerformer(called));
+    performers.put(Task.Kind.RECONCILIATION, new Reconciler(called));
+    outbox = frontEnd.cluster().outbox(performers);
   }
 
   /** The body of an order for 2035 pence. */

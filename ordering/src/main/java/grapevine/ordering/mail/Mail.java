@@ -6,6 +6,7 @@ import grapevine.ordering.text.TextCleaner;
  * A plain-text email. An email is composed anew for each attempt to send it, and never stored.
  *
  * @param id that of its task
+ * @param replyTo where answers go; null if they go to the sender
  * @param stopUrl where the reader stops such mails; null for a mail that has no such link
  */
 public record Mail(
@@ -14,6 +15,7 @@ public record Mail(
     String from,
     String fromName,
     String to,
+    String replyTo,
     String subject,
     String text,
     String stopUrl) {

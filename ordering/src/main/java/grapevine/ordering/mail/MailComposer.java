@@ -2,7 +2,9 @@ package grapevine.ordering.mail;
 
 import grapevine.ordering.Money;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.VatShare;
 import grapevine.ordering.outbox.Action;
@@ -21,8 +23,11 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
   /**
    * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
    *     dishes and its reason. Without them, no part of it is text that somebody can choose
+   * @param replyTo the restaurant's address; null if it has stated none
    */
-  Mail ofOrder(NotificationType notificationType, OrderStatusText news, boolean quotes) {
+  Mail ofOrder(
+      Notification notification, Order now, OrderStatusText news, boolean quotes, String replyTo) {
+    NotificationType notificationType = notification.occasion();
     String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
     String order = "Your order " + news.receipt().number();
     List<String> parts = new ArrayList<>();
@@ -34,19 +39,23 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
             + happened(notificationType)
             + "."
             + sequel(notificationType, news));
-    if (news.reason() != null) {
-      parts.add(
-          quotes
-              ? "The reason given: " + TextCleaner.plain(news.reason())
-              : "You can see the reason on the order's page.");
+    if (notificationType.isAboutMoney()) {
+      MoneyChangeText change = new MoneyChangeText(notification, now);
+      parts.addAll(change.paragraphs(news.money()));
+      change.reason().filter(any -> quotes).map(MailComposer::reason).ifPresent(parts::add);
+    } else {
+      if (news.reason() != null) {
+        parts.add(quotes ? reason(news.reason()) : "You can see the reason on the order's page.");
+      }
+      Optional.ofNullable(news.expected()).ifPresent(parts::add);
+      parts.add(news.money());
     }
-    Optional.ofNullable(news.expected()).ifPresent(parts::add);
-    parts.add(news.money());
     parts.add("See your order:\n" + link("order", keys.orderSecret(news.receipt().orderId())));
     if (quotes && news.phone() != null) {
       parts.add("Call the restaurant: " + TextCleaner.plain(news.phone()));
     }
-    if (notificationType == NotificationType.PLACED) {
+    if (notificationType == NotificationType.PLACED
+        || notificationType == NotificationType.SHORTENED) {
       parts.add(receipt(news.receipt(), quotes));
     }
     if (!to.isConfirmed(keys)) {
@@ -56,9 +65,10 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
                   : "Confirm your address, and our emails will also name the restaurant and the dishes:\n")
               + confirmLink());
     }
-    return stoppable(name, order + " " + happened(notificationType), parts);
+    return stoppable(name, order + " " + happened(notificationType), parts, replyTo);
   }
 
+  /** These have no Reply-To, because an answer would quote their secret links to a restaurant. */
   Mail of(AccountMailKind kind, String site) {
     return switch (kind) {
       case CONFIRM ->
@@ -69,7 +79,8 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
                   "Somebody entered this address at "
                       + site
                       + ". If that was you, please confirm it:\n"
-                      + confirmLink()));
+                      + confirmLink()),
+              null);
       case RESET ->
           mail(
               site,
@@ -82,13 +93,19 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
                       + "/join#"
                       + keys.resetSecret(action.task().id()),
                   "If you did not ask to reset your password, ignore this email. Your password will not change."),
+              null,
               null);
       case TEST ->
           stoppable(
               site,
               "A test of the mail server",
-              List.of("An operator of " + site + " sent this test email. Sending email works."));
+              List.of("An operator of " + site + " sent this test email. Sending email works."),
+              null);
     };
+  }
+
+  private static String reason(String typed) {
+    return "The reason given: " + TextCleaner.plain(typed);
   }
 
   private static String happened(NotificationType notificationType) {
@@ -100,6 +117,9 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
       case DELIVERY_FAILED -> "could not be delivered";
       case RESUMED -> "goes ahead after all";
       case DELAYED -> "is delayed";
+      case SHORTENED -> "has had dishes taken off";
+      case REFUNDED -> "has a refund";
+      case REFUND_FAILED -> "could not be refunded";
       default -> throw new IllegalArgumentException(notificationType + " is not mailed");
     };
   }
@@ -112,6 +132,7 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
               : " Thank you.";
       case REJECTED, EXPIRED, CANCELLED -> " We are sorry: the food will not come.";
       case RESUMED -> " The kitchen had already started on it.";
+      case REFUNDED -> "";
       default -> " We are sorry.";
     };
   }
@@ -164,20 +185,22 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
     return label + ": " + Money.pounds(pence);
   }
 
-  private Mail stoppable(String fromName, String subject, List<String> parts) {
+  private Mail stoppable(String fromName, String subject, List<String> parts, String replyTo) {
     String url = link("stop", keys.stopSecret(to.addressee(keys).hashes().mailbox()));
     List<String> all = new ArrayList<>(parts);
     all.add("Not you, or don't want these emails? Unsubscribe here:\n" + url);
-    return mail(fromName, subject, all, url);
+    return mail(fromName, subject, all, replyTo, url);
   }
 
-  private Mail mail(String fromName, String subject, List<String> parts, String stopUrl) {
+  private Mail mail(
+      String fromName, String subject, List<String> parts, String replyTo, String stopUrl) {
     return new Mail(
         action.task().id(),
         action.wantedAtMillis(),
         settings.mailFrom(),
         fromName,
         to.email().email(),
+        replyTo,
         subject,
         String.join("\n\n", parts) + "\n",
         stopUrl);

@@ -10,12 +10,14 @@ import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
+import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,9 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
 
   /** After a long stop or a restore, nobody wants the news of another day. */
   private static final long AGE_MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
+
+  /** How many shortenings, and how many refunds, of one order an unconfirmed address hears of. */
+  private static final int MONEY_MAILS_MAX = 5;
 
   private static final long GOSSIP_MILLIS_MAX = 60_000;
   private static final long LOOK_AGAIN_MILLIS = 3_000;
@@ -121,7 +126,9 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
       throws CommittedState.Outdated {
     FactReader facts = reader.facts();
     Notification notification = Notification.in(action.task());
-    if (new NotificationReader(new ContactReader(facts)).mail(notification).isEmpty()) {
+    Optional<NotificationReader.Mail> due =
+        new NotificationReader(new ContactReader(facts)).mail(notification);
+    if (due.isEmpty()) {
       return Draft.dropped(STALE);
     }
     Recipient recipient = Recipient.read(notification.person(), facts);
@@ -140,7 +147,9 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
     OrderStatusText news = reader.news(notification.orderId()).orElseThrow();
     boolean quotes = isConfirmed || reader.isOperators(news.restaurantId());
     MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys);
-    return new Draft(null, writer.ofOrder(notification.occasion(), news, quotes), to);
+    String replyTo = reader.profile(news.restaurantId()).map(RestaurantProfile::email).orElse(null);
+    return new Draft(
+        null, writer.ofOrder(notification, due.get().order(), news, quotes, replyTo), to);
   }
 
   /** Empty if the limits have let this task through. */
@@ -157,15 +166,19 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
                 MailStorageSchema.admittedKey(notification.orderId(), to.hashes().mailbox()),
                 MailStorageSchema.AllowedMails.class)
             .orElse(MailStorageSchema.AllowedMails.NONE);
-    String notificationType = notification.occasion().name();
-    String first = admitted.tasks().get(notificationType);
-    if (taskId.equals(first)) {
+    if (admitted.tasks().containsValue(taskId)) {
       return Optional.empty();
     }
-    if (first != null) {
+    String occasion = notification.occasion().name();
+    Optional<String> free =
+        IntStream.rangeClosed(1, notification.occasion().isAboutMoney() ? MONEY_MAILS_MAX : 1)
+            .mapToObj(number -> number == 1 ? occasion : occasion + "/" + number)
+            .filter(place -> !admitted.tasks().containsKey(place))
+            .findFirst();
+    if (free.isEmpty()) {
       return Optional.of(
           AttemptResult.givenUp(
-                  "Not sent: an unconfirmed address gets one such mail for each order.")
+                  "Not sent: an unconfirmed address gets no more such mails for this order.")
               .finding(keptBack(to, UnsentReason.MAILBOX_LIMIT, nowMillis)));
     }
     return Optional.of(
@@ -174,7 +187,7 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
             : AttemptResult.later(nowMillis)
                 .finding(
                     new CheckMailRateLimit(
-                        taskId, notification.orderId(), notificationType, to, nowMillis)));
+                        taskId, notification.orderId(), free.get(), to, nowMillis)));
   }
 
   private static boolean isStopped(HashedRecipient to, FactReader facts)

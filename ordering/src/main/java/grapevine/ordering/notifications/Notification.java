@@ -3,8 +3,14 @@ package grapevine.ordering.notifications;
 import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.Refund;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One notification to one person, as stored in an outbox task. A stored notification contains only
@@ -44,6 +50,17 @@ public record Notification(
         task.subject(),
         NotificationType.valueOf(parts[0]),
         Long.parseLong(parts[1]));
+  }
+
+  /** The refunds that this notification is about, as far as they are still made, or still owed. */
+  public List<OrderPayment.Refunded> refundsOf(Order order) {
+    String at = Rfc3339.ofMillis(atMillis);
+    boolean isFailure = occasion == NotificationType.REFUND_FAILED;
+    return Stream.ofNullable(order.payment())
+        .flatMap(payment -> payment.refunds().stream())
+        .filter(refund -> refund.at().equals(at) && refund.state() != Refund.State.STOPPED)
+        .filter(refund -> (refund.state() == Refund.State.FAILED) == isFailure)
+        .toList();
   }
 
   /** A kitchen or a courier is told when there is something to do, and a customer at once. */

@@ -82,6 +82,9 @@ public record NotificationReader(ContactReader contacts) {
         || !contacts.hasEverHad(notification.person(), notification.subscriptionId())) {
       return false;
     }
+    if (notification.occasion().isAboutRefund() && !hasRefund(found.get().order(), notification)) {
+      return false;
+    }
     OrderStatus told =
         QueueNotifications.NotifiedStatus.in(contacts.facts(), notification.orderId());
     boolean isStatus =
@@ -91,6 +94,12 @@ public record NotificationReader(ContactReader contacts) {
     return found.get().exactStatus().compareTo(told) >= 0
         && (isStatus
             || found.get().order().events().stream().anyMatch(event -> event.at().equals(at)));
+  }
+
+  private static boolean hasRefund(Order order, Notification notification) {
+    String at = Rfc3339.ofMillis(notification.atMillis());
+    return order.payment() != null
+        && order.payment().refunds().stream().anyMatch(refund -> refund.at().equals(at));
   }
 
   /** The task of a courier who has to wait for the restaurant's own drivers is due only then. */
@@ -115,6 +124,7 @@ public record NotificationReader(ContactReader contacts) {
       // Only the first refusal is told, so it stands for whichever has won since.
       case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED -> status.isLost();
       case RESUMED, SHORTENED -> !status.isLost();
+      case REFUNDED, REFUND_FAILED -> !notification.refundsOf(found.order()).isEmpty();
       case DELAYED -> !status.isFinal();
       case NEW_ORDER ->
           status == OrderStatus.PLACED

@@ -1,5 +1,7 @@
 package grapevine.ordering.notifications;
 
+import grapevine.common.release.FeatureLevel;
+
 /**
  * The reason for a notification about an order. Outbox tasks store the names of the notification
  * types, so these must never change.
@@ -20,8 +22,11 @@ public enum NotificationType {
   /** The order had come to nothing, and goes ahead after all, because a concurrent step has won. */
   RESUMED(true),
   DELAYED(true),
-  /** The kitchen has taken dishes off. */
-  SHORTENED(false),
+  /** The kitchen has taken dishes off, or an operator has corrected the completed order. */
+  SHORTENED(true),
+  /** Money goes back, whether a person, the order's fate or the provider has caused that. */
+  REFUNDED(true),
+  REFUND_FAILED(true),
   /** For a kitchen: an order waits for its answer, or an order for later is due. */
   NEW_ORDER(false),
   /** For a courier: the delivery can be claimed. */
@@ -33,8 +38,17 @@ public enum NotificationType {
     this.isMailed = isMailed;
   }
 
-  /** Whether it is told by email as well as by push. */
-  public boolean isMailed() {
-    return isMailed;
+  /** Whether it is told by email as well as by push. Level 6 cannot write mails about money. */
+  boolean isMailedAt(int level) {
+    return isMailed && (level >= FeatureLevel.SEVENTH || !isAboutMoney());
+  }
+
+  /** Whether the customer pays another sum than before. */
+  public boolean isAboutMoney() {
+    return this == SHORTENED || isAboutRefund();
+  }
+
+  public boolean isAboutRefund() {
+    return this == REFUNDED || this == REFUND_FAILED;
   }
 }

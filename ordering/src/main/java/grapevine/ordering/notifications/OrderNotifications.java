@@ -1,13 +1,18 @@
 package grapevine.ordering.notifications;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.StartNotifications;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.WebhookEvent;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Works out which notifications an order's new events require. People are notified of the order's
@@ -25,7 +30,7 @@ record OrderNotifications(
     return step().isPresent() ? progress.status() : heard;
   }
 
-  List<Item> forCustomer() {
+  List<Item> forCustomer(int level) {
     List<Item> items = new ArrayList<>();
     OrderStatus status = progress.status();
     if (heard == OrderStatus.LOWEST && !status.isLost()) {
@@ -35,8 +40,29 @@ record OrderNotifications(
     if (!status.isFinal()) {
       sinceStart(EventType.DELAYED)
           .ifPresent(at -> items.add(new Item(NotificationType.DELAYED, at)));
+    }
+    boolean tellsOfMoney = level >= FeatureLevel.SEVENTH;
+    if (tellsOfMoney ? !status.isLost() : !status.isFinal()) {
       sinceStart(EventType.SHORTENED)
           .ifPresent(at -> items.add(new Item(NotificationType.SHORTENED, at)));
+    }
+    if (tellsOfMoney) {
+      items.addAll(refunds());
+    }
+    return items;
+  }
+
+  /** A notification names its refund by the refund's time, also when that refund fails later. */
+  private Set<Item> refunds() {
+    Set<Item> items = new LinkedHashSet<>();
+    events.stream()
+        .filter(event -> event.type() == EventType.REFUND && isSinceStart(event.atMillis()))
+        .forEach(event -> items.add(new Item(NotificationType.REFUNDED, event.atMillis())));
+    Payment payment = progress.paying().book();
+    for (Refund refund : payment == null ? List.<Refund>of() : payment.refunds()) {
+      if (events.contains(WebhookEvent.of(EventType.REFUND_FAILED, refund.id(), 0))) {
+        items.add(new Item(NotificationType.REFUND_FAILED, refund.atMillis()));
+      }
     }
     return items;
   }
@@ -82,8 +108,12 @@ record OrderNotifications(
   }
 
   private Optional<Long> sinceStart(EventType type) {
+    return last(type).filter(this::isSinceStart);
+  }
+
+  private boolean isSinceStart(long atMillis) {
     StartNotifications start = progress.announcing().start();
-    return last(type).filter(at -> start == null || at > start.atMillis());
+    return start == null || atMillis > start.atMillis();
   }
 
   private Optional<Long> last(EventType type) {

@@ -319,6 +319,13 @@ public record Order(
         .sum();
   }
 
+  /** What the customer has paid, less the refunds that have not failed. */
+  public long netPaidPence() {
+    OrderPayment known = paymentOrAtDoor();
+    return Math.max(
+        0, known.onlinePence() + collectedPence() - known.refundedPence() + owedPence());
+  }
+
   /** What was collected at the door beyond the corrected total, and is not given back yet. */
   public long overpaidPence() {
     long duePence = isCompleted() ? uncoveredPence() : 0;

@@ -129,7 +129,7 @@ public record Restaurant(
             terms.radiusMetres(),
             List.of(),
             preparationMinutes,
-            List.of());
+            List.of(), null);
   }
 
   /**

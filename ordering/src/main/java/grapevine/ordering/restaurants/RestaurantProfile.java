@@ -1,11 +1,13 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.text.EmailParser;
 import java.util.List;
 
 /**
@@ -20,6 +22,7 @@ import java.util.List;
  * @param preparationMinutes how long an order usually takes
  * @param fallbackOutcodes the districts, besides its own, that count as within the radius for a
  *     customer whose position is not known; not written if there are none
+ * @param email where customers' answers to emails about orders go; null if none is stated
  */
 public record RestaurantProfile(
     String name,
@@ -35,7 +38,8 @@ public record RestaurantProfile(
     int radiusMetres,
     List<String> outcodes,
     int preparationMinutes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fallbackOutcodes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fallbackOutcodes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Seventh.class) String email) {
 
   private static final double POLE = 90;
   private static final double DATE_LINE = 180;
@@ -46,6 +50,7 @@ public record RestaurantProfile(
     Bounds.optional("description", description, Bounds.TEXT_CHARS);
     Bounds.optional("address", address, Bounds.NOTE_CHARS);
     Bounds.optional("phone", phone, Bounds.NAME_CHARS);
+    Bounds.optional("email", email, EmailParser.CHARS_MAX);
     if ((latitude == null) != (longitude == null)) {
       throw new IllegalArgumentException("latitude and longitude must be given together");
     }
@@ -71,6 +76,9 @@ public record RestaurantProfile(
   }
 
   int level() {
+    if (email != null) {
+      return FeatureLevel.SEVENTH;
+    }
     return latitude == null || !fallbackOutcodes.isEmpty()
         ? FeatureLevel.SIXTH
         : FeatureLevel.ABOVE_FIRST;

@@ -49,6 +49,6 @@ class NearbyPostcodeGroupTest {
             radiusMetres,
             outcodes,
             20,
-            List.of()));
+            List.of(), null));
   }
 }

@@ -93,6 +93,9 @@ public final class SmtpSender implements MailSender {
         };
     message.setFrom(new InternetAddress(mail.from(), mail.fromName(), UTF_8));
     message.setRecipient(Message.RecipientType.TO, new InternetAddress(mail.to()));
+    if (mail.replyTo() != null) {
+      message.setReplyTo(new InternetAddress[] {new InternetAddress(mail.replyTo())});
+    }
     message.setSubject(mail.subject(), UTF_8);
     message.setSentDate(Date.from(Instant.ofEpochMilli(mail.atMillis())));
     message.setHeader("Auto-Submitted", "auto-generated");

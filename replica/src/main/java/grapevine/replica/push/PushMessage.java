@@ -2,6 +2,7 @@ package grapevine.replica.push;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.orders.ArrivalEstimate;
@@ -52,8 +53,8 @@ record PushMessage(String title, String body, String path, String tag, String ap
           case OFFER -> "/courier#/";
           default -> "/#/order/" + order.id();
         };
-    // The next step must not replace the news that dishes are missing.
-    String about = (occasion == NotificationType.SHORTENED ? occasion : app) + " " + order.id();
+    // The next step must not replace the news that dishes are missing, or that money goes back.
+    String about = (occasion.isAboutMoney() ? occasion : app) + " " + order.id();
     String tag = Hash128.ofText("grapevine/push-tag/1", about).hex();
     return new PushMessage(
         title(occasion, order), body(occasion, order, nowMillis), path, tag, app);
@@ -75,6 +76,8 @@ record PushMessage(String title, String body, String path, String tag, String ap
       case RESUMED -> "Your order goes ahead after all";
       case DELAYED -> "Your order will take longer";
       case SHORTENED -> "Dishes were taken off your order";
+      case REFUNDED -> "You get a refund";
+      case REFUND_FAILED -> "Sorry, your refund has failed";
       case NEW_ORDER ->
           order.status().equals(OrderStatus.PLACED.publicName())
               ? "New order " + OrderNumber.of(order.id())
@@ -93,7 +96,14 @@ record PushMessage(String title, String body, String path, String tag, String ap
       case COMPLETED -> which + " Tap to say how it was.";
       case EXPIRED -> which + " It will not be cooked.";
       case DELAYED -> which + expected(order, nowMillis) + reason(occasion, order);
-      case REJECTED, CANCELLED, DELIVERY_FAILED, SHORTENED -> which + reason(occasion, order);
+      case REJECTED, CANCELLED, DELIVERY_FAILED -> which + reason(occasion, order);
+      case SHORTENED ->
+          "%s The new total is %s.%s"
+              .formatted(which, Money.pounds(order.totalPence()), reason(occasion, order));
+      case REFUNDED ->
+          which + " After refunds, you have paid " + Money.pounds(order.netPaidPence()) + ".";
+      case REFUND_FAILED ->
+          which + " The restaurant owes you " + Money.pounds(order.owedPence()) + ".";
       case NEW_ORDER ->
           (order.service() == FulfilmentType.DELIVERY ? "Delivery from " : "Collection at ")
               + restaurant

@@ -86,13 +86,14 @@ public final class PushPerformer implements ActionPerformer {
       case ACCEPTED, READY, OUT_FOR_DELIVERY, DELAYED -> Duration.ofMinutes(30);
       // The order may be for tomorrow, and its customer counts on it.
       case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED, RESUMED, SHORTENED -> Duration.ofDays(1);
+      case REFUNDED, REFUND_FAILED -> Duration.ofDays(1);
     };
   }
 
   /** A sleeping phone gets only urgent messages at once. */
   private static WebPush.Urgency urgency(NotificationType occasion) {
     return switch (occasion) {
-      case PLACED, PREPARING, COMPLETED -> WebPush.Urgency.Normal;
+      case PLACED, PREPARING, COMPLETED, REFUNDED -> WebPush.Urgency.Normal;
       default -> WebPush.Urgency.High;
     };
   }

@@ -39,6 +39,7 @@ class SmtpSenderTest {
           "orders@shop.example",
           "Caf\u00e9 \"A\"\r\nBcc: bob@example.org",
           "ann@example.org",
+          "oak@example.net",
           "Late\r\nX-Bad: 1",
           "\u00a35\n.\nRCPT TO:<bob@example.org>\n",
           "https://shop.example/mail#/stop/s");
@@ -63,6 +64,7 @@ class SmtpSenderTest {
     assertThat(((InternetAddress) got.getFrom()[0]).getPersonal())
         .isEqualTo("Caf\u00e9 \"A\" Bcc: bob@example.org");
     assertThat(got.getSubject()).isEqualTo("Late X-Bad: 1");
+    assertThat(got.getHeader("Reply-To")).containsExactly("oak@example.net");
     assertThat(got.getMessageID()).isEqualTo("<m1@shop.example>");
     assertThat(got.getHeader("List-Unsubscribe")).containsExactly("<" + MAIL.stopUrl() + ">");
     assertThat(((String) got.getContent()).lines())

@@ -6,6 +6,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.Money;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.notifications.NotificationType;
@@ -70,6 +71,14 @@ class PushMessageTest {
     assertThat(accepted("2026-07-02", null))
         .isEqualTo(WHICH + " Arrives Thu 2 Jul, 18:30 to 18:45.");
     assertThat(accepted("2026-07-01", true)).isEqualTo(WHICH);
+  }
+
+  @Test
+  void a_shortening_names_the_new_total() {
+    Order order = order("Roma");
+
+    assertThat(PushMessage.of(NotificationType.SHORTENED, order, NOW).body())
+        .isEqualTo(WHICH + " The new total is " + Money.pounds(order.totalPence()) + ".");
   }
 
   @Test

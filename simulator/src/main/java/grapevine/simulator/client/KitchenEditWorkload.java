@@ -154,7 +154,7 @@ final class KitchenEditWorkload extends Workload {
             builtIn.radiusMetres(),
             List.of(),
             builtIn.preparationMinutes(),
-            List.of()),
+            List.of(), null),
         atMillis);
   }
 

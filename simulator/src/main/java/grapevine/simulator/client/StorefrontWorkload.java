@@ -93,7 +93,7 @@ final class StorefrontWorkload extends Workload {
         0,
         List.of(district),
         20,
-        List.of());
+        List.of(), null);
   }
 
   private void answerReview(SequentialClient manager, Consumer<Boolean> whenDone) {

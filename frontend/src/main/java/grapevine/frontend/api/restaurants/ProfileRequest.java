@@ -1,10 +1,12 @@
 package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.text.EmailParser;
 import grapevine.ordering.text.ParsedDistricts;
 import grapevine.ordering.text.TextCleaner;
 import java.util.List;
@@ -31,7 +33,8 @@ public record ProfileRequest(
     Integer radiusMetres,
     List<String> outcodes,
     Integer preparationMinutes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) List<String> fallbackOutcodes) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<String> fallbackOutcodes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String email) {
   private static final int FIRST_RADIUS_METRES = 3_000;
   private static final int FIRST_PREPARATION_MINUTES = 20;
 
@@ -122,7 +125,8 @@ public record ProfileRequest(
                 FIRST_PREPARATION_MINUTES),
             Bounds.PREPARATION_MINUTES),
         districts(
-            "/fallbackOutcodes", fallbackOutcodes, now.map(RestaurantProfile::fallbackOutcodes)));
+            "/fallbackOutcodes", fallbackOutcodes, now.map(RestaurantProfile::fallbackOutcodes)),
+        knownEmail(now));
   }
 
   private static <T> T or(T sent, Optional<T> now, T first) {
@@ -133,6 +137,17 @@ public record ProfileRequest(
     RestaurantEditErrors.unless(
         value >= 0 && value <= max, pointer, "This value must be from 0 to " + max + ".");
     return value;
+  }
+
+  private String knownEmail(Optional<RestaurantProfile> now) {
+    if (email == null) {
+      return now.map(RestaurantProfile::email).orElse(null);
+    }
+    try {
+      return email.isBlank() ? null : EmailParser.parse(email);
+    } catch (IllegalArgumentException e) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/email", e.getMessage());
+    }
   }
 
   private List<String> knownCuisines(Optional<RestaurantProfile> now) {

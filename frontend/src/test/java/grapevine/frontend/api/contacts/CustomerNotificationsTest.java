@@ -292,6 +292,17 @@ class CustomerNotificationsTest {
     assertThat(listeners.heard()).containsExactly("phone REJECTED");
   }
 
+  @Test
+  void a_refund_is_mailed_and_pushed() {
+    String id = placeWithContacts();
+    after(owner, id, "accept", "prepare", "ready");
+    after(shop.courier("cat"), id, "claim", "pick-up", "deliver");
+
+    done(owner.post("/v1/orders/" + id + "/refunds", "{'pence':215,'reason':'Cold'}"));
+
+    assertThat(listeners.heard()).containsExactly("ann@ REFUNDED", "phone REFUNDED");
+  }
+
   private String placeWithContacts() {
     listeners.giveEmail("ann");
     subscribe(ann, "phone", "CUSTOMER", "");

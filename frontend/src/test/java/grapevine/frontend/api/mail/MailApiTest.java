@@ -4,6 +4,7 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
@@ -324,6 +325,33 @@ class MailApiTest extends MailFixture {
     assertThat(settings("{'mailFrom':'a@shop.example'}").text("detail")).contains("public URL");
     assertThat(ann.put(EMAIL, body("ann.example.org")).text("pointer")).isEqualTo("/email");
     assertThat(done(ann.delete(EMAIL)).has("email")).isFalse();
+  }
+
+  @Test
+  void an_answer_to_a_mail_about_an_order_goes_to_the_restaurant_while_it_has_an_address() {
+    String profile = takeaway.path() + "/profile";
+    assertThat(takeaway.owner().put(profile, body("oak.example.net")).text("pointer"))
+        .isEqualTo("/email");
+    assertThat(takeaway.owner().put(profile, body("Oak <Oak@Example.net>")).text("email"))
+        .isEqualTo("oak@example.net");
+    done(takeaway.owner().put(profile, "{'phone':'0191 498 0000'}"));
+    Person ann = guest(ANN);
+
+    String order = takeaway.place(ann);
+    assertThat(next().replyTo()).isEqualTo("oak@example.net");
+    done(ask(ann, ANN));
+    assertThat(next().replyTo()).isNull();
+    done(takeaway.owner().put(profile, body("")));
+    reject(order);
+    assertThat(next().replyTo()).isNull();
+  }
+
+  @Test
+  void a_restaurant_cannot_state_an_address_during_an_upgrade() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+
+    assertThat(takeaway.owner().put(takeaway.path() + "/profile", body(ANN)).refusal())
+        .isEqualTo("503 UPGRADE_UNDER_WAY");
   }
 
   private Person guest(String email) {

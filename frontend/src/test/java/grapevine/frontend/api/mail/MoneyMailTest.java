@@ -1,0 +1,182 @@
+package grapevine.frontend.api.mail;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.fake.FakeCluster;
+import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.mail.Mail;
+import grapevine.ordering.mail.MailPerformer;
+import grapevine.ordering.mail.MailSender;
+import grapevine.ordering.notifications.AfterReplicationPerformer;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.Refund;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The customer gets a mail whenever the price of an order changes, or money goes back. */
+class MoneyMailTest {
+  /** Takes 850 pence off the order's 2035. */
+  private static final String ONE_LESS = "{'lines':[{'line':0,'quantity':1}],'reason':'No peas'}";
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+  private final List<Mail> mails = new ArrayList<>();
+  private OnlinePayments payments;
+  private Person ann;
+  private Person owner;
+  private Person operator;
+
+  @BeforeEach
+  void open() {
+    MailSender sender =
+        mail -> {
+          mails.add(mail);
+          return MailSender.Outcome.TAKEN;
+        };
+    MailPerformer performer = new MailPerformer(sender, MailFixture.KEYS, true);
+    payments =
+        new OnlinePayments(
+            frontEnd,
+            UnaryOperator.identity(),
+            Map.of(Task.Kind.MAIL, new AfterReplicationPerformer(performer)));
+    frontEnd.cluster().reportAllChanges();
+    ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
+    owner = Person.account(frontEnd, "owner", Role.RESTAURANT);
+    operator = Person.account(frontEnd, "boss", Role.OPERATOR);
+    frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
+    done(
+        operator.put(
+            "/v1/settings", "{'publicUrl':'https://shop.example','mailFrom':'a@shop.example'}"));
+    done(ann.put(MailFixture.EMAIL, MailFixture.body(MailFixture.ANN)));
+  }
+
+  @Test
+  void a_shortening_and_each_refund_are_mailed_with_the_new_sum() {
+    frontEnd
+        .cluster()
+        .force(
+            new ConfirmEmailAddress(
+                "ann", MailFixture.KEYS.hashes(MailFixture.ANN), frontEnd.nowMillis()));
+    String id = inCash();
+    owner.work(id, "accept");
+
+    assertThat(after(owner, id, "shorten", ONE_LESS))
+        .singleElement()
+        .asString()
+        .contains("The new total is £11.85.", "You pay £11.85 at the door", "No peas", "1 × ");
+    deliver(id);
+    assertThat(refund(id, 215))
+        .singleElement()
+        .asString()
+        .contains("gives you £2.15 back", "After refunds, you have paid £9.70.", "Too cold");
+    assertThat(refund(id, 970))
+        .singleElement()
+        .asString()
+        .contains("gives you £9.70 back", "After refunds, you have paid £0.00.");
+  }
+
+  @Test
+  void a_correction_and_its_automatic_refund_are_mailed() {
+    String id = paidOnline();
+
+    assertThat(after(operator, id, "shorten", ONE_LESS))
+        .satisfiesExactlyInAnyOrder(
+            text -> assertThat(text).contains("The new total is £11.85."),
+            text -> assertThat(text).contains("£8.50 goes back to your card", "have paid £11.85."));
+  }
+
+  @Test
+  void a_correction_of_a_cash_order_says_what_was_paid_too_much() {
+    String id = inCash();
+    owner.work(id, "accept");
+    deliver(id);
+
+    assertThat(after(operator, id, "shorten", ONE_LESS))
+        .singleElement()
+        .asString()
+        .contains("The new total is £11.85.", "You have paid £8.50 too much");
+  }
+
+  @Test
+  void a_refund_that_fails_after_its_mail_gets_another() {
+    String id = paidOnline();
+    assertThat(refund(id, 215)).singleElement().asString().contains("goes back to your card");
+
+    String refundId = payments.book(id).refunds().get(0).id();
+    payments
+        .provider()
+        .endRefund(payments.statement(id).checkoutId(), refundId, Refund.State.FAILED);
+    payments.ask(id);
+
+    assertThat(sent()).singleElement().asString().contains("The restaurant owes you £2.15");
+  }
+
+  @Test
+  void an_unconfirmed_address_hears_of_five_refunds_without_the_restaurants_words() {
+    String id = paidOnline();
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(refund(id, 100)).singleElement().asString().doesNotContain("Too cold");
+    }
+    assertThat(refund(id, 100)).isEmpty();
+  }
+
+  @Test
+  void members_of_the_last_release_are_given_no_mail_that_they_cannot_write() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+    String id = inCash();
+    owner.work(id, "accept");
+
+    assertThat(after(owner, id, "shorten", ONE_LESS)).isEmpty();
+    deliver(id);
+    assertThat(refund(id, 215)).isEmpty();
+  }
+
+  private String inCash() {
+    String id = ann.post("/v1/orders", OnlinePayments.order(PaymentMethod.CASH)).text("id");
+    assertThat(sent()).hasSize(1);
+    return id;
+  }
+
+  private String paidOnline() {
+    String id = payments.held(ann);
+    assertThat(sent()).hasSize(1);
+    owner.work(id, "accept");
+    deliver(id);
+    return id;
+  }
+
+  private void deliver(String id) {
+    owner.work(id, "prepare", "ready");
+    Person.account(frontEnd, "cat", Role.COURIER).work(id, "claim", "pick-up", "deliver");
+    assertThat(sent()).isEmpty();
+  }
+
+  private List<String> refund(String id, int pence) {
+    return after(owner, id, "refunds", "{'pence':" + pence + ",'reason':'Too cold'}");
+  }
+
+  private List<String> after(Person who, String id, String command, String body) {
+    frontEnd.skipMillis(1_000);
+    done(who.post("/v1/orders/" + id + "/" + command, body));
+    return sent();
+  }
+
+  private List<String> sent() {
+    payments.run();
+    List<String> texts = mails.stream().map(Mail::text).toList();
+    mails.clear();
+    return texts;
+  }
+}

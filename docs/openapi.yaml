@@ -3898,6 +3898,62 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/invitations:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listInvitations
+      tags: [accounts]
+      summary: List the open invitations of a restaurant's staff (owner, operators), or of owners and operators (operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Lists the invitations that can still be used, newest first, without their secrets. Even a short page can have a `nextCursor`. Invitations
+        that were created while the cluster was below feature level 7 are not listed; `POST /v1/links/look` returns their ids.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{name: restaurantId, in: query, description: Leave this out to list the invitations of owners and operators, schema: {$ref: '#/components/schemas/Id'},
+        examples: {staff: {value: vine}}}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: A page of invitations.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LinkPage'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/invitations/{linkId}':
+    parameters: [{name: linkId, in: path, required: true, description: 'The id of the link, not its secret', schema: {$ref: '#/components/schemas/Id'}},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      operationId: withdrawInvitation
+      tags: [accounts]
+      summary: Withdraw an invitation (operators; owners for their staff)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        After this request has succeeded, nobody can use the link. If somebody has used the link first, this request gets 410 and the person keeps
+        their access. Withdrawing an invitation again changes nothing. A password reset link cannot be withdrawn.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The invitation is withdrawn.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/WithdrawnInvitation'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/links/look:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -5277,7 +5333,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NAME_TAKEN, STAFF_FULL]}}}]}}}
     LinkGone:
-      description: The link is unknown, used or expired, or is no longer needed.
+      description: The link is unknown, used, withdrawn or expired, or is no longer needed.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -7575,7 +7631,7 @@ components:
         moreOrders: {type: boolean, description: Whether there are more orders than were counted}
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
-        ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]
+        INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object
@@ -8031,8 +8087,9 @@ components:
     IssuedLink:
       type: object
       additionalProperties: false
-      required: [path, secret, expiresAt]
+      required: [id, path, secret, expiresAt]
       properties:
+        id: {$ref: '#/components/schemas/Id'}
         path: {type: string, pattern: '^/join#[0-9a-f]{32}$', description: The link's path. Prefix it with the URL of a front end}
         secret: {type: string, pattern: '^[0-9a-f]{32}$'}
         expiresAt: {$ref: '#/components/schemas/Time'}
@@ -8149,11 +8206,26 @@ components:
         secret: {$ref: '#/components/schemas/Id'}
         name: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}]}
         password: {anyOf: [{$ref: '#/components/schemas/NewPassword'}, {type: 'null'}]}
+    LinkPage:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Link'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    WithdrawnInvitation:
+      type: object
+      additionalProperties: false
+      required: [id, withdrawn]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        withdrawn: {const: true}
     Link:
       type: object
       additionalProperties: false
-      required: [purpose, expiresAt]
+      required: [id, purpose, expiresAt]
       properties:
+        id: {$ref: '#/components/schemas/Id'}
         purpose: {$ref: '#/components/schemas/LinkPurpose'}
         job: {$ref: '#/components/schemas/Job'}
         restaurantId: {$ref: '#/components/schemas/Id'}

@@ -53,7 +53,7 @@ async function looked(secret, signal) {
 
 const gone = secret => [
   h('h1', {}, 'This link does not work'),
-  notice('warn', h('p', {}, secret ? 'The link has already been used, has expired, was revoked, or was not copied in full. Ask the sender for a new one.'
+  notice('warn', h('p', {}, secret ? 'The link has already been used, has expired, was withdrawn, or was not copied in full. Ask the sender for a new one.'
     : 'The end of the link is missing. Copy the whole link, including the # and everything after it.')),
   h('p', {}, 'If you have used it yourself, log in: ', h('a', {href: `/${address('account')}`}, 'your account'), ', ', h('a', {href: '/kitchen'}, 'kitchen'), ', ',
     h('a', {href: '/courier'}, 'deliveries'), ' or ', h('a', {href: '/office'}, 'office'), '.'),

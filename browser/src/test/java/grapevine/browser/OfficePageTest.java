@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.accounts.OneTimeLink;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -109,6 +110,20 @@ class OfficePageTest {
     browser.awaitText("#live", "Live");
     assertThat(browser.url()).isEqualTo(home + "/kitchen#/inbox/dh1-3le-mexican");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_withdrawn_invitation_does_not_work_and_is_in_the_audit_log() {
+    browser.click("#views a[href='#/invite']");
+    browser.click("#invite-owner button");
+    String link = link();
+    browser.click("[data-invitation='" + OneTimeLink.idOf(link.split("#", 2)[1]) + "'] button");
+    browser.click("dialog .main");
+    browser.awaitText("#invitations-said", "The invitation is withdrawn");
+    browser.visit(home + "/office#/record");
+    browser.awaitText("#record", "withdrew the invitation of an owner");
+    browser.visit(link);
+    browser.awaitText("h1", "This link does not work");
   }
 
   @Test

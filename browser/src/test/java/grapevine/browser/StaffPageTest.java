@@ -90,6 +90,11 @@ class StaffPageTest {
         .isEqualTo("MANAGER");
     browser.click("[data-do=copy]");
     browser.awaitText(".link-box", "Copied.");
+    browser.awaitText("#invitations", "Manager, valid until");
+    browser.click("#invitations [data-do=withdraw]");
+    browser.click("dialog .main");
+    browser.awaitText("#invitations", "No open invitations");
+    assertThat(browser.count(".link-box")).isZero();
     browser.type("#courier-name", " zo\u00eb day ", Keys.ENTER);
     browser.awaitText("#people", "Zo\u00eb Day");
     browser.click("[data-person=Kim] option[value=MANAGER]");

@@ -14,6 +14,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.WithdrawInvitation;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
@@ -50,6 +51,8 @@ final class AccountKinds {
                 some.chance(0.5) ? some.pick(Universe.SESSIONS) : null));
     all.put(IssueLink.class, (some, call) -> new IssueLink(some.pick(Universe.LINKS), link(some)));
     all.put(RevokeResetLinks.class, (some, call) -> new RevokeResetLinks(account(some)));
+    all.put(
+        WithdrawInvitation.class, (some, call) -> new WithdrawInvitation(some.pick(Universe.LINKS)));
     all.put(RedeemLink.class, (some, call) -> useLink(some));
     all.put(
         ChangeSettings.class,

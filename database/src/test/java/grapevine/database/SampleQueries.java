@@ -157,6 +157,7 @@ final class SampleQueries {
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, true));
     all.add(new AccountQuery.GetOwner(restaurant));
     all.add(new AccountQuery.ListStaff(restaurant));
+    all.add(new AccountQuery.ListInvitations(restaurant, Universe.NOW, LIMIT, null));
     all.add(new RestaurantQuery.GetDrivers(restaurant));
     all.add(new OfficeQuery.SearchOrders("", restaurant, 0, null));
     all.add(new RestaurantQuery.GetStock(restaurant, List.of()));

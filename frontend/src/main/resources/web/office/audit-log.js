@@ -18,8 +18,8 @@ const KINDS = {
   ORDER_CANCELLED: ['Completed orders cancelled', ({order}) => ['cancelled the completed ', orderLink(order)]],
   ORDER_SHORTENED: ['Items removed', ({order}) => ['removed items from the completed ', orderLink(order)]],
   RESET_LINK: ['Password reset links', ({account}) => ['created a password reset link for ', person(account)]],
-  INVITATION: ['Invitations', ({details: {job, role}, restaurant}) =>
-    [`invited ${job ? `a ${job.toLowerCase()}` : ROLES[role]}`, restaurant && [' to ', place(restaurant)]]],
+  INVITATION: ['Invitations', entry => ['invited ', invitee(entry)]],
+  INVITATION_WITHDRAWN: ['Invitations withdrawn', entry => ['withdrew the invitation of ', invitee(entry)]],
   ACCOUNT_CREATED: ['Accounts created', ({account, details}) => ['created ', person(account), ` as ${ROLES[details.role]}`]],
   ACCOUNT_DELETED: ['Accounts deleted', ({account}) => ['deleted ', person(account)]],
   RESTAURANT_GIVEN: ['Restaurants assigned', ({by, account, restaurant}) =>
@@ -82,6 +82,8 @@ const doer = by => by.kind === 'ACCOUNT' ? person(by, 'An') : by.kind === 'CLUST
 const person = ({id, name}, an = 'an') => name ? h('bdi', {}, name) : `${an} erased account (…${id.slice(-4)})`;
 
 const place = ({id, name}) => h('bdi', {}, name ?? id);
+
+const invitee = ({details: {job, role}, restaurant}) => [job ? `a ${job.toLowerCase()}` : ROLES[role], restaurant && [' to ', place(restaurant)]];
 
 const orderLink = ({id, number}) => h('a', {href: address('find', '', {q: id})}, `order ${number}`);
 

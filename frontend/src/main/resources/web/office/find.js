@@ -46,7 +46,8 @@ export async function findView({argument: id, query, leaving}) {
 function restaurantCard({id, name, address: street, postcode, phone, listed, owner: firstOwner}) {
   const said = saying();
   const owned = h('p', {class: 'actions'});
-  const invite = action('Invite owner', 'invite', said, () => issued({purpose: 'OWNER', restaurantId: id}, `Run ${typed(name)} on Grapevine.`));
+  const invite = action('Invite owner', 'invite', said, async () => [await issued({purpose: 'OWNER', restaurantId: id}, `Run ${typed(name)} on Grapevine.`),
+    h('p', {class: 'hint'}, 'You can withdraw this invitation under ', h('a', {href: address('invite')}, 'Invite'), '.')]);
   const dismiss = owner => action('Remove owner', 'dismiss', said, async () => {
     if (await confirmed(`Remove ${typed(owner)} as owner of ${typed(name)}?`, 'The restaurant stays open and its staff keep their access. You can then invite a new owner.', 'Remove owner', 'Keep owner')) {
       await put(`/v1/restaurants/${encodeURIComponent(id)}/owner`, {account: null});

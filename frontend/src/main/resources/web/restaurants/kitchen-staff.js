@@ -3,6 +3,7 @@
 import {get, post, put, remove} from '../shared/api.js';
 import {button, complaint, confirmed, field, fill, h, notice, radio} from '../shared/dom.js';
 import {typed, word} from '../shared/format.js';
+import {openInvitations} from '../shared/invitations.js';
 import {linkBox} from '../shared/link-box.js';
 import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -20,7 +21,8 @@ export async function staffView({argument: id, leaving}) {
   const [restaurant, {items}] = await Promise.all([get(path, {signal: leaving}), get(`${path}/staff`, {signal: leaving})]);
   const pathOf = name => `${path}/staff/${encodeURIComponent(name)}`;
   const people = peopleList(items, pathOf, () => get(`${path}/staff`, {signal: leaving}));
-  return [h('h1', {}, 'Staff'), people.element, inviting(restaurant), takingOn(id, pathOf, people.show)];
+  const invitations = openInvitations(id, leaving);
+  return [h('h1', {}, 'Staff'), people.element, inviting(restaurant, invitations.refresh), invitations, takingOn(id, pathOf, people.show)];
 }
 
 /** Returns {element, show(people)}. */
@@ -66,14 +68,14 @@ function peopleList(first, pathOf, ask) {
   };
 }
 
-function inviting({id, name}) {
+function inviting({id, name}, onInvited) {
   const jobs = h('fieldset', {}, h('legend', {}, 'Role'), Object.entries(JOBS).map(([value, does], index) => radio(h('span', {}, h('strong', {}, word(value)), `: ${does}`),
     {name: 'job', value, checked: index === 0})));
   return saving({
     id: 'invite', label: 'Create invitation link',
     read: () => ({purpose: 'STAFF', restaurantId: id, job: jobs.querySelector(':checked').value}),
     save: async (wanted, key) => [`Send this link to the new ${wanted.job.toLowerCase()}.`,
-      linkBox(await post('/v1/links', wanted, {key}), `Join ${typed(name)} as ${aJob(wanted.job)}.`)],
+      linkBox(await post('/v1/links', wanted, {key}).finally(onInvited), `Join ${typed(name)} as ${aJob(wanted.job)}.`)],
   }, h('h2', {}, 'Invite a team member'), jobs);
 }
 

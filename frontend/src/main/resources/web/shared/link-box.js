@@ -9,7 +9,7 @@ export const isThisMachine = hostname => /^(localhost|127\.[\d.]+|\[::1\])$/.tes
  * @param issued the answer of POST /v1/links
  * @param purpose a sentence that is sent with the link, such as "Join Tikka House as a cook."
  */
-export function linkBox({path, expiresAt}, purpose) {
+export function linkBox({id, path, expiresAt}, purpose) {
   const url = location.origin + path;
   const link = field('Link', {readonly: true, value: url, onfocus: () => link.input.select()},
     `This link can be used once, until ${when(expiresAt)}. Anyone who has it can use it, so send it to one person only.`);
@@ -17,7 +17,7 @@ export function linkBox({path, expiresAt}, purpose) {
   // It fails when the user closes the list of apps, which needs no message.
   const send = navigator.share ? button('Send', () => navigator.share?.({text: purpose, url}).catch(() => {}))
     : h('a', {class: 'button', href: `mailto:?subject=${encodeURIComponent(purpose)}&body=${encodeURIComponent(`${purpose}\n${url}`)}`}, 'Send by email');
-  return h('div', {class: 'link-box'}, link,
+  return h('div', {class: 'link-box', 'data-link': id}, link,
     isThisMachine(location.hostname) && notice('warn', h('p', {},
       'This link only works on this computer. To use one on another device, open the site at its public address and create the link there.')),
     h('p', {class: 'actions'}, copy, send, said));

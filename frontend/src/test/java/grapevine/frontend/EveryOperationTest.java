@@ -322,6 +322,8 @@ class EveryOperationTest {
     String invitation = "{\"purpose\":\"STAFF\",\"restaurantId\":\"vine\",\"job\":\"DRIVER\"}";
     String secret = "{\"secret\":\"" + post("/v1/links", invitation, owner).text("secret") + "\"}";
     done(frontEnd.post("/v1/links/look", secret));
+    delete("/v1/invitations/" + post("/v1/links", invitation, owner).text("id"), owner);
+    done(frontEnd.get("/v1/invitations?restaurantId=vine", owner));
     post("/v1/links/use", secret, driver);
     put(RESTAURANT + "/staff/driver", "{\"job\":\"DRIVER\"}", owner);
     done(frontEnd.get(RESTAURANT + "/staff", owner));

@@ -156,6 +156,14 @@ final class Scene {
           new OneTimeLink(OneTimeLink.Purpose.OWNER, null, null, null, null, null, expiry);
       frontEnd.cluster().force(new IssueLink(OneTimeLink.idOf("secret" + number), link));
     }
+    if (path.contains("{linkId}")) {
+      names.put("linkId", OneTimeLink.idOf("invitation" + number));
+      long expiry = frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS;
+      OneTimeLink link =
+          new OneTimeLink(
+              OneTimeLink.Purpose.STAFF, FakeCluster.RESTAURANT, StaffRole.COOK, null, null, null, expiry);
+      frontEnd.cluster().force(new IssueLink(names.get("linkId"), link));
+    }
     if (path.startsWith("/v1/mail-links/") && !names.containsKey("secret")) {
       names.put("secret", mailedSecret(path));
     }

@@ -39,7 +39,7 @@ public sealed interface ForcedResult {
   /** The account does not exist, or was deleted. */
   record AccountGone() implements ForcedResult {}
 
-  /** The one-time link is unknown, used, expired or meant for a different purpose. */
+  /** The one-time link is unknown, used, withdrawn, expired or meant for a different purpose. */
   record LinkGone() implements ForcedResult {}
 
   /** The restaurant has reached its staff limit, or the account its limit of staff roles. */

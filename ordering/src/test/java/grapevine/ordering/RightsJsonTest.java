@@ -15,6 +15,7 @@ import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.WithdrawInvitation;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.ServiceFee;
@@ -68,6 +69,9 @@ class RightsJsonTest {
     RevokeResetLinks end = new RevokeResetLinks("a");
     assertThat(Json.text(end)).isEqualTo("{\"op\":\"end-reset-links\",\"accountId\":\"a\"}");
     assertThat(end.level()).isEqualTo(7);
+    WithdrawInvitation withdraw = new WithdrawInvitation("l");
+    assertThat(Json.text(withdraw)).isEqualTo("{\"op\":\"withdraw-invitation\",\"linkId\":\"l\"}");
+    assertThat(withdraw.level()).isEqualTo(7);
   }
 
   @Test

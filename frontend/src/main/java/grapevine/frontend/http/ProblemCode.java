@@ -173,7 +173,7 @@ public enum ProblemCode {
   LINK_GONE(
       410,
       "This link does not work",
-      "The link was already used, has expired, or was not copied completely. Ask for a new link."),
+      "The link was already used, has expired, was withdrawn, or was not copied completely. Ask for a new link."),
   CURSOR_EXPIRED(
       410, "The list has changed", "Request the first page of the list again, without 'cursor'."),
   BODY_TOO_LARGE(

@@ -18,6 +18,8 @@ public final class AccountOperationTypes {
           new OperationType("issue-link", IssueLink.class).since(FeatureLevel.SIXTH),
           new OperationType("use-link", RedeemLink.class).since(FeatureLevel.SIXTH),
           new OperationType("end-reset-links", RevokeResetLinks.class).since(FeatureLevel.SEVENTH),
+          new OperationType("withdraw-invitation", WithdrawInvitation.class)
+              .since(FeatureLevel.SEVENTH),
           new OperationType("end-session", EndSession.class));
 
   private AccountOperationTypes() {}

@@ -128,4 +128,28 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
    * @param accountName whose password it resets; else null
    */
   record FoundLink(OneTimeLink link, boolean usable, String accountName) implements Answer {}
+
+  /**
+   * Lists the invitations that can be used, newest first. Needs feature level 7, and lacks the
+   * invitations that were made below it.
+   *
+   * @param restaurantId whose staff is invited; null for the invitations of owners and operators
+   */
+  record ListInvitations(String restaurantId, long atMillis, int limit, String cursor)
+      implements AccountQuery<FoundInvitations> {
+    public ListInvitations {
+      Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.page(limit, cursor);
+    }
+  }
+
+  /** {@code nextCursor} is null on the last page. */
+  record FoundInvitations(List<Item> items, String nextCursor) implements Answer {
+    public FoundInvitations {
+      items = List.copyOf(items);
+    }
+
+    /** An invitation, with the id by which it is withdrawn. */
+    public record Item(String id, OneTimeLink link) {}
+  }
 }

@@ -4,6 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.IndexEntry;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.AccountStorageSchema.AccountFact;
 import grapevine.ordering.accounts.AccountStorageSchema.NameFact;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 /** Reads accounts, their sessions and their restaurants from one committed state. */
 public record AccountReader(CommittedState committed, FactReader facts) {
   /**
-   * The most accounts that one page looks at. So a page can be shorter than its limit, although
+   * The most rows that one page looks at. So a page can be shorter than its limit, although
    * more pages follow.
    */
   private static final int ROWS_MAX = 2_000;
@@ -50,6 +51,9 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     }
     if (query instanceof AccountQuery.GetLink get) {
       return link(get);
+    }
+    if (query instanceof AccountQuery.ListInvitations list) {
+      return invitations(list);
     }
     String accountId = ((AccountQuery.GetOwnedRestaurants) query).accountId();
     OwnedRestaurantsFact owned =
@@ -130,6 +134,25 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         OneTimeLink.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find)
             .isPresent(),
         account.map(Account::name).orElse(null));
+  }
+
+  private Answer invitations(AccountQuery.ListInvitations list) throws CommittedState.Outdated {
+    long key = IndexKeys.of(AccountStorageSchema.invitationsKey(list.restaurantId()));
+    ListCursor after = CursorCodec.decode(list.cursor());
+    List<AccountQuery.FoundInvitations.Item> found = new ArrayList<>();
+    int looked = 0;
+    for (OperationRow row :
+        committed.newest(RowIndex.AUDIENCE, key, OperationKind.FACT, after, ROWS_MAX + 1)) {
+      String id = AccountStorageSchema.linkOf(Fact.keyIn(row));
+      Optional<OneTimeLink> link =
+          OneTimeLink.<CommittedState.Outdated>usable(id, list.atMillis(), facts::find);
+      if (looked++ == ROWS_MAX || (link.isPresent() && found.size() == list.limit())) {
+        return new AccountQuery.FoundInvitations(found, CursorCodec.encode(after));
+      }
+      link.ifPresent(open -> found.add(new AccountQuery.FoundInvitations.Item(id, open)));
+      after = ListCursor.at(row);
+    }
+    return new AccountQuery.FoundInvitations(found, null);
   }
 
   private boolean isEnded(AccountQuery.GetSession get) throws CommittedState.Outdated {

@@ -98,13 +98,27 @@ public final class AccountStorageSchema {
   }
 
   /**
-   * @param used whether somebody has used the link
+   * @param used whether the link has ended, because it was used or withdrawn
    * @param addressTurn the {@link OneTimeLink#addressTurn} when it was issued
+   * @param withdrawn true or null
+   * @param audience the {@link #invitationsKey} under which the index lists an invitation until it
+   *     ends. Null below feature level 7
    */
   record LinkFact(
       OneTimeLink link,
       boolean used,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean withdrawn,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String audience) {}
+
+  /**
+   * @param restaurantId null for the invitations of owners and operators
+   */
+  static String invitationsKey(String restaurantId) {
+    return restaurantId == null
+        ? "invitations"
+        : ForcedStorageSchema.key("invitations", restaurantId);
+  }
 
   static String staffKey(String restaurantId) {
     return ForcedStorageSchema.key("staff", restaurantId);
@@ -112,6 +126,11 @@ public final class AccountStorageSchema {
 
   static String linkKey(String linkId) {
     return ForcedStorageSchema.key("link", linkId);
+  }
+
+  /** The id in a key of {@link #linkKey}. Ids are hexadecimal, so nothing in them is escaped. */
+  static String linkOf(String key) {
+    return key.substring(linkKey("").length());
   }
 
   public static String nameKey(NameKind kind, String key) {

@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -18,7 +19,11 @@ public record IssueLink(String linkId, OneTimeLink link) implements ForcedOperat
     String key = AccountStorageSchema.linkKey(linkId);
     if (state.get(key).isEmpty()) {
       Integer addressTurn = link.<RuntimeException>addressTurn(state::find);
-      state.keep(key, new AccountStorageSchema.LinkFact(link, false, addressTurn));
+      String audience =
+          link.invites() && state.level() >= FeatureLevel.SEVENTH
+              ? AccountStorageSchema.invitationsKey(link.employerId())
+              : null;
+      state.keep(key, new AccountStorageSchema.LinkFact(link, false, addressTurn, null, audience));
     }
     return ForcedResult.DONE;
   }

@@ -50,6 +50,16 @@ public record OneTimeLink(
     return Hash128.ofText("grapevine/link/1", secret).hex();
   }
 
+  /** Whether the link is an invitation, which all links but password resets are. */
+  public boolean invites() {
+    return purpose != Purpose.RESET;
+  }
+
+  /** The restaurant whose owner may make and withdraw the link. Null if only operators may. */
+  public String employerId() {
+    return purpose == Purpose.STAFF ? restaurantId : null;
+  }
+
   /** The role of an account that is created by this link. */
   public Role role() {
     return switch (purpose) {
@@ -69,7 +79,7 @@ public record OneTimeLink(
     };
   }
 
-  /** The link, unless it is unknown, used or expired, or its reason has gone. */
+  /** The link, unless it is unknown, used, withdrawn or expired, or its reason has gone. */
   public static <E extends Exception> Optional<OneTimeLink> usable(
       String id, long atMillis, FactSource<E> facts) throws E {
     AccountStorageSchema.LinkFact fact =

@@ -11,6 +11,7 @@ import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.SetRestaurantOwner;
+import grapevine.ordering.accounts.WithdrawInvitation;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.erasure.Erasure;
@@ -36,7 +37,7 @@ import java.util.Set;
 public final class AuditedActions {
   /** Only owners and operators can make these, and managers can cash up. */
   private static final Set<Class<?>> ALWAYS =
-      Set.of(RefundOrder.class, MarkRefundRepaid.class, IssueLink.class, CashUpDay.class);
+      Set.of(RefundOrder.class, MarkRefundRepaid.class, IssueLink.class, WithdrawInvitation.class, CashUpDay.class);
 
   /** Of these, others can make only some, and only for themselves. */
   private static final Set<Class<?>> BY_OPERATORS =
@@ -82,6 +83,9 @@ public final class AuditedActions {
     }
     if (operation instanceof IssueLink issue) {
       return link(issue.link(), before);
+    }
+    if (operation instanceof WithdrawInvitation withdraw) {
+      return withdraw.unused(before).map(link -> invitation(Kind.INVITATION_WITHDRAWN, link));
     }
     if (operation instanceof ChangeSettings change) {
       return settings(SettingChange.of(change, SettingsFact.in(before).chosen()));
@@ -134,9 +138,13 @@ public final class AuditedActions {
         link.<RuntimeException>holds(before::find),
         link.purpose() == OneTimeLink.Purpose.RESET
             ? ofAccount(Kind.RESET_LINK, link.accountId())
-            : AuditedAction.of(Kind.INVITATION, null, link.restaurantId(), null)
-                .with("role", link.role())
-                .with("job", link.job()));
+            : invitation(Kind.INVITATION, link));
+  }
+
+  private static AuditedAction invitation(Kind kind, OneTimeLink link) {
+    return AuditedAction.of(kind, null, link.restaurantId(), null)
+        .with("role", link.role())
+        .with("job", link.job());
   }
 
   private static Optional<AuditedAction> settings(List<SettingChange> changes) {

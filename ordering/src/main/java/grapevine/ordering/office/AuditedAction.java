@@ -3,6 +3,7 @@ package grapevine.ordering.office;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ public record AuditedAction(
     ORDER_SHORTENED,
     RESET_LINK,
     INVITATION,
+    INVITATION_WITHDRAWN,
     ACCOUNT_CREATED,
     ACCOUNT_DELETED,
     RESTAURANT_GIVEN,
@@ -41,6 +43,11 @@ public record AuditedAction(
     ERASURE,
     /** The cluster does this by itself. */
     RETENTION;
+
+    /** The feature level from which all replica managers know this kind. */
+    public int level() {
+      return this == INVITATION_WITHDRAWN || this == DAY_CASHED_UP ? FeatureLevel.SEVENTH : FeatureLevel.SIXTH;
+    }
 
     String audience() {
       return "record/" + name();

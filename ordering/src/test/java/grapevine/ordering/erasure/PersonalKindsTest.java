@@ -47,7 +47,7 @@ class PersonalKindsTest {
   private static final String OTHER_OPERATIONS =
       """
       end-session claim-delivery release-delivery adjust-reservation reserve-places pay-at-door
-      start-telling take-action announce stop-mail note-export
+      start-telling take-action announce stop-mail note-export withdraw-invitation
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
       ask-provider compare-now follow-order mark-repaid note-case note-comparison note-statement
       hand-in-cash cash-up-day

@@ -6,10 +6,14 @@ import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorPermissions;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.IssueLink;
@@ -17,14 +21,18 @@ import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.StaffRole;
-import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.accounts.WithdrawInvitation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code POST /v1/links}: creates a one-time link to set up a cluster, invite a person or reset a
- * password. The link's secret is in the URL fragment (after the #), which browsers never send to a
- * server.
+ * {@code /v1/links} and {@code /v1/invitations}: creates a one-time link to set up a cluster, invite a person or reset a
+ * password, and lists and withdraws invitations. The link's secret is in the URL fragment (after
+ * the #), which browsers never send to a server.
  */
 record OneTimeLinkApi(
     ClusterEndpointWrapper calls, OperatorPermissions operators, SessionSigner signer) {
@@ -32,7 +40,10 @@ record OneTimeLinkApi(
   private static final Duration RESET_LIFE = Duration.ofDays(1);
 
   void addTo(Router router) {
-    router.bind("createOneTimeLink", calls.firstWrite(this::issue));
+    router
+        .bind("createOneTimeLink", calls.firstWrite(this::issue))
+        .bind("listInvitations", calls.endpoint(this::list), "restaurantId", "limit", "cursor")
+        .bind("withdrawInvitation", calls.firstRepeatableWrite(this::withdraw));
   }
 
   /**
@@ -67,15 +78,15 @@ record OneTimeLinkApi(
   /**
    * @param path the link without the address of the front end
    */
-  private record IssuedLink(String path, String secret, String expiresAt) {}
+  private record IssuedLink(String id, String path, String secret, String expiresAt) {}
 
   private CompletableFuture<Reply> issue(ApiCallContext call) {
     LinkRequest body = call.body(LinkRequest.class);
     String secret = signer.linkSecret(call.callId());
     String id = OneTimeLink.idOf(secret);
-    return allowed(call, body)
+    return allowed(call, body.purpose() == OneTimeLink.Purpose.STAFF ? body.restaurantId() : null)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
-        .thenCompose(ready -> requireRestaurant(call, body))
+        .thenCompose(ready -> ShownLink.restaurantName(call, body.restaurantId()))
         .thenCompose(known -> link(call, body))
         .thenCompose(link -> ForcedCall.decide(call, body, new IssueLink(id, link)))
         .thenCompose(done -> call.readBack(new AccountQuery.GetLink(id, call.nowMillis())))
@@ -87,24 +98,87 @@ record OneTimeLinkApi(
               return Reply.json(
                   201,
                   new IssuedLink(
+                      id,
                       "/join#" + secret,
                       secret,
                       Rfc3339.ofMillis(seen.answer().link().expiresAtMillis())));
             });
   }
 
-  private CompletableFuture<Void> allowed(ApiCallContext call, LinkRequest body) {
-    if (body.purpose() == OneTimeLink.Purpose.STAFF) {
-      return operators.require(call, Permission.OWN, body.restaurantId());
+  private record Page(List<ShownLink> items, String nextCursor) {}
+
+  private CompletableFuture<Reply> list(ApiCallContext call) {
+    QueryParameters parameters = call.request().parameters();
+    String restaurantId =
+        parameters.text("restaurantId", Bounds.ID_CHARS).map(PathIds::restaurant).orElse(null);
+    AccountQuery.ListInvitations query =
+        new AccountQuery.ListInvitations(
+            restaurantId, call.nowMillis(), Paging.limit(parameters), Paging.cursor(parameters));
+    return allowed(call, restaurantId)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SEVENTH))
+        .thenCompose(ready -> ShownLink.restaurantName(call, restaurantId))
+        .thenCompose(known -> call.ask(query))
+        .thenCompose(seen -> page(call, seen.answer()));
+  }
+
+  private static CompletableFuture<Reply> page(
+      ApiCallContext call, AccountQuery.FoundInvitations found) {
+    Map<String, CompletableFuture<String>> names = new HashMap<>();
+    List<CompletableFuture<ShownLink>> items = new ArrayList<>();
+    for (AccountQuery.FoundInvitations.Item item : found.items()) {
+      items.add(
+          names
+              .computeIfAbsent(item.link().restaurantId(), id -> ShownLink.restaurantName(call, id))
+              .thenApply(name -> ShownLink.of(item.id(), item.link(), name, null)));
+    }
+    return CompletableFuture.allOf(items.toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> items.stream().map(CompletableFuture::join).toList())
+        .thenApply(shown -> Reply.json(200, new Page(shown, found.nextCursor())));
+  }
+
+  private record Withdrawn(String id, boolean withdrawn) {}
+
+  private CompletableFuture<Reply> withdraw(ApiCallContext call) {
+    String id = call.request().capture(0);
+    if (!id.matches("[0-9a-f]{32}")) {
+      throw ProblemCode.LINK_GONE.refused("This is not the id of a link. Use an id from GET /v1/invitations.");
+    }
+    return RedeemLinkApi.find(call, id)
+        .thenCompose(
+            found ->
+                allowed(call, found.link().employerId())
+                    .thenCompose(allowed -> withdraw(call, id, found.link())));
+  }
+
+  private static CompletableFuture<Reply> withdraw(
+      ApiCallContext call, String id, OneTimeLink link) {
+    if (!link.invites()) {
+      throw ProblemCode.NOT_ALLOWED.refused(
+          "Only invitations can be withdrawn. A reset link ends when the password changes.");
+    }
+    WithdrawInvitation operation = new WithdrawInvitation(id);
+    return call.force(call.callId(), call.requestHash(operation), operation)
+        .thenApply(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.LinkGone) {
+                throw ProblemCode.LINK_GONE.refused(
+                    "The invitation was not withdrawn, because somebody has already used it. "
+                        + "Remove that person instead.");
+              }
+              ForcedCall.requireDone(ruled.result());
+              return Reply.json(200, new Withdrawn(id, true));
+            });
+  }
+
+  /**
+   * @param employerId see {@link OneTimeLink#employerId}
+   */
+  private CompletableFuture<Void> allowed(ApiCallContext call, String employerId) {
+    if (employerId != null) {
+      return operators.require(call, Permission.OWN, employerId);
     }
     operators.require(call);
     return CompletableFuture.completedFuture(null);
-  }
-
-  private static CompletableFuture<?> requireRestaurant(ApiCallContext call, LinkRequest body) {
-    return body.restaurantId() == null
-        ? CompletableFuture.completedFuture(null)
-        : call.ask(new RestaurantQuery.GetRestaurant(body.restaurantId(), call.nowMillis()));
   }
 
   private CompletableFuture<OneTimeLink> link(ApiCallContext call, LinkRequest body) {

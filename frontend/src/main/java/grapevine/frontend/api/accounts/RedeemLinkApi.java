@@ -1,6 +1,5 @@
 package grapevine.frontend.api.accounts;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -11,15 +10,12 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.RedeemLink;
-import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,26 +70,15 @@ record RedeemLinkApi(
    */
   private record RetryFingerprint(String linkId, String name) {}
 
-  /**
-   * @param account the name of the account whose password is reset
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Shown(
-      OneTimeLink.Purpose purpose,
-      StaffRole job,
-      String restaurantId,
-      String restaurantName,
-      String account,
-      String expiresAt) {}
-
   private static CompletableFuture<Reply> look(ApiCallContext call) {
-    return find(call, idOf(call.body(PreviewRequest.class).secret()))
+    String id = idOf(call.body(PreviewRequest.class).secret());
+    return find(call, id)
         .thenCompose(
             found -> {
               if (!found.usable()) {
                 throw ProblemCode.LINK_GONE.refused();
               }
-              return shown(call, found);
+              return shown(call, id, found);
             });
   }
 
@@ -114,7 +99,7 @@ record RedeemLinkApi(
                                 .thenRun(() -> forget(operation, found)))
                     .thenCompose(
                         done ->
-                            shown(call, found)
+                            shown(call, id, found)
                                 .exceptionallyCompose(
                                     failure ->
                                         CompletableFuture.failedFuture(
@@ -174,7 +159,8 @@ record RedeemLinkApi(
     return OneTimeLink.idOf(secret.strip().toLowerCase(Locale.ROOT));
   }
 
-  private static CompletableFuture<AccountQuery.FoundLink> find(ApiCallContext call, String id) {
+  /** Refuses only a link that never existed. */
+  static CompletableFuture<AccountQuery.FoundLink> find(ApiCallContext call, String id) {
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(
             ready ->
@@ -189,23 +175,10 @@ record RedeemLinkApi(
                     .orElseThrow(() -> ProblemCode.LINK_GONE.refused()));
   }
 
-  private static CompletableFuture<Reply> shown(ApiCallContext call, AccountQuery.FoundLink found) {
-    OneTimeLink link = found.link();
-    CompletableFuture<String> restaurant =
-        link.restaurantId() == null
-            ? CompletableFuture.completedFuture(null)
-            : call.ask(new RestaurantQuery.GetRestaurant(link.restaurantId(), call.nowMillis()))
-                .thenApply(seen -> seen.answer().restaurant().name());
-    return restaurant.thenApply(
-        name ->
-            Reply.json(
-                200,
-                new Shown(
-                    link.purpose(),
-                    link.job(),
-                    link.restaurantId(),
-                    name,
-                    found.accountName(),
-                    Rfc3339.ofMillis(link.expiresAtMillis()))));
+  private static CompletableFuture<Reply> shown(
+      ApiCallContext call, String id, AccountQuery.FoundLink found) {
+    return ShownLink.restaurantName(call, found.link().restaurantId())
+        .thenApply(
+            name -> Reply.json(200, ShownLink.of(id, found.link(), name, found.accountName())));
   }
 }

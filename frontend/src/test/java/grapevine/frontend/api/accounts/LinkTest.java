@@ -1,13 +1,19 @@
 package grapevine.frontend.api.accounts;
 
 import static grapevine.frontend.fake.Shop.done;
+import static grapevine.ordering.accounts.OneTimeLink.idOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
+import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.accounts.WithdrawInvitation;
 import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Links that work once. */
 class LinkTest {
   private static final String GONE = "410 LINK_GONE";
+  private static final String UPGRADING = "503 UPGRADE_UNDER_WAY";
+  private static final String WITHDRAWALS = "/v1/record?kind=INVITATION_WITHDRAWN";
   private static final String PASSWORD = "olives and oil";
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
@@ -138,6 +146,99 @@ class LinkTest {
         .isEqualTo(200);
   }
 
+  @Test
+  void only_open_invitations_are_listed_newest_first_and_without_their_secrets() {
+    takeaway.invite(StaffRole.COOK);
+    frontEnd.skipMillis(Duration.ofDays(7).toMillis());
+    String older = takeaway.invite(StaffRole.COOK);
+    done(join(takeaway.invite(StaffRole.MANAGER), "Mia"));
+    String newer = takeaway.invite(StaffRole.DRIVER);
+    String operator = issue("{'purpose':'OPERATOR'}");
+    issue("{'purpose':'RESET','account':'owner'}");
+
+    assertThat(takeaway.owner().ids(ofStaff())).containsExactly(idOf(newer), idOf(older));
+    assertThat(takeaway.operator().ids("/v1/invitations")).containsExactly(idOf(operator));
+    HttpAnswer first = takeaway.owner().get(ofStaff() + "&limit=1");
+    assertThat(first.json().toString()).contains("DRIVER", "Oak").doesNotContain(newer);
+    HttpAnswer last = takeaway.owner().get(ofStaff() + "&limit=1&cursor=" + first.text("nextCursor"));
+    assertThat(last.json().findValuesAsText("id")).containsExactly(idOf(older));
+    assertThat(last.json().path("nextCursor").isNull()).isTrue();
+  }
+
+  @Test
+  void a_withdrawn_invitation_does_not_work_and_is_in_the_audit_log_once() {
+    String secret = takeaway.invite(StaffRole.COOK);
+
+    done(withdraw(takeaway.owner(), secret));
+    done(withdraw(takeaway.operator(), secret));
+
+    assertThat(look(secret).refusal()).isEqualTo(GONE);
+    assertThat(join(secret, "Kim").refusal()).isEqualTo(GONE);
+    assertThat(takeaway.owner().ids(ofStaff())).isEmpty();
+    assertThat(withdrawals()).hasSize(1);
+    assertThat(withdrawals().get(0).toString()).contains("\"owner\"", "COOK", "Oak");
+  }
+
+  @Test
+  void a_use_that_a_withdrawal_overtakes_is_refused_and_leaves_no_account() {
+    String secret = takeaway.invite(StaffRole.COOK);
+    frontEnd
+        .cluster()
+        .beforeNextDecision(() -> frontEnd.cluster().force(new WithdrawInvitation(idOf(secret))));
+
+    assertThat(join(secret, "Kim").refusal()).isEqualTo(GONE);
+    assertThat(Person.guest(frontEnd).tryLogIn("Kim", PASSWORD).status()).isEqualTo(401);
+  }
+
+  @Test
+  void a_withdrawal_that_a_use_overtakes_says_so() {
+    String secret = takeaway.invite(StaffRole.COOK);
+    RedeemLink use = new RedeemLink(idOf(secret), frontEnd.nowMillis(), null, "kim", null);
+    Person.account(frontEnd, "kim", Role.CUSTOMER);
+    Person owner = takeaway.owner();
+    frontEnd.cluster().beforeNextDecision(() -> frontEnd.cluster().force(use));
+
+    HttpAnswer late = withdraw(owner, secret);
+
+    assertThat(late.refusal()).isEqualTo(GONE);
+    assertThat(late.text("detail")).contains("already used");
+    assertThat(owner.ids(takeaway.path() + "/staff")).containsExactly("kim");
+    assertThat(withdrawals()).isEmpty();
+  }
+
+  @Test
+  void the_invitations_of_owners_and_operators_are_only_for_operators_to_see_and_withdraw() {
+    String secret = issue("{'purpose':'OWNER'}");
+    assertThat(takeaway.owner().get("/v1/invitations").status()).isEqualTo(403);
+    assertThat(withdraw(takeaway.owner(), secret).status()).isEqualTo(403);
+    assertThat(takeaway.operator().delete("/v1/invitations/" + secret).refusal()).isEqualTo(GONE);
+    assertThat(look(secret).status()).isEqualTo(200);
+
+    done(withdraw(takeaway.operator(), secret));
+
+    assertThat(look(secret).refusal()).isEqualTo(GONE);
+  }
+
+  @Test
+  void a_reset_link_is_no_invitation() {
+    String secret = issue("{'purpose':'RESET','account':'owner'}");
+    assertThat(withdraw(takeaway.operator(), secret).text("detail")).contains("Only invitations");
+  }
+
+  @Test
+  void withdrawals_wait_for_the_end_of_an_upgrade() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+    String secret = takeaway.invite(StaffRole.COOK);
+    assertThat(withdraw(takeaway.owner(), secret).refusal()).isEqualTo(UPGRADING);
+    assertThat(takeaway.owner().get(ofStaff()).refusal()).isEqualTo(UPGRADING);
+    assertThat(takeaway.operator().get(WITHDRAWALS).refusal()).isEqualTo(UPGRADING);
+
+    frontEnd.cluster().hasLevel(FeatureLevel.SEVENTH);
+    done(takeaway.owner().delete("/v1/invitations/" + look(secret).text("id")));
+
+    assertThat(look(secret).refusal()).isEqualTo(GONE);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -148,6 +249,18 @@ class LinkTest {
   void a_link_has_the_fields_of_its_purpose_and_no_others(String wanted) {
     assertThat(takeaway.operator().post("/v1/links", wanted).refusal())
         .isEqualTo("400 FIELD_INVALID");
+  }
+
+  private String ofStaff() {
+    return "/v1/invitations?restaurantId=" + takeaway.id();
+  }
+
+  private static HttpAnswer withdraw(Person person, String secret) {
+    return person.delete("/v1/invitations/" + idOf(secret));
+  }
+
+  private JsonNode withdrawals() {
+    return done(takeaway.operator().get(WITHDRAWALS)).path("items");
   }
 
   private String issue(String wanted) {

@@ -1,0 +1,48 @@
+// Lists the invitation links that can still be used, each with a button that withdraws it.
+
+import {get, remove, withQuery} from './api.js';
+import {button, complaint, confirmed, fill, h, notice} from './dom.js';
+import {when, word} from './format.js';
+import {paged} from './paged.js';
+
+/**
+ * Returns a section with refresh(), which reads the list again.
+ *
+ * @param restaurantId whose staff is invited; undefined for the invitations of owners and operators
+ */
+export function openInvitations(restaurantId, leaving) {
+  const list = h('div');
+  const said = h('div', {id: 'invitations-said', 'aria-live': 'polite', tabindex: -1});
+  const page = cursor => get(withQuery('/v1/invitations', {restaurantId, cursor}), {signal: leaving});
+  let reads = 0;
+  const refresh = async () => {
+    const read = ++reads;
+    const shown = await page().then(first => paged(first, page, row, 'No open invitations.'), complaint);
+    // A slow answer must not replace a later one.
+    read === reads && fill(list, shown);
+  };
+  const withdraw = async id => {
+    if (!await confirmed('Withdraw this invitation?', 'Its link will stop working at once.', 'Withdraw', 'Keep')) {
+      return;
+    }
+    try {
+      await remove(`/v1/invitations/${id}`);
+      document.querySelector(`.link-box[data-link="${id}"]`)?.parentElement.replaceChildren();
+      fill(said, notice('good', h('p', {}, 'The invitation is withdrawn.')));
+    } catch (problem) {
+      fill(said, complaint(problem));
+    }
+    await refresh();
+    // The row that had the focus is replaced.
+    said.focus();
+  };
+  const row = ({id, purpose, job, restaurantName, expiresAt}) => {
+    const role = word(job ?? (purpose === 'OWNER' ? purpose : 'OPERATOR'));
+    const until = `valid until ${when(expiresAt)}`;
+    return h('li', {class: 'actions', 'data-invitation': id},
+      h('span', {}, h('strong', {}, role), !job && restaurantName && [' of ', h('bdi', {}, restaurantName)], `, ${until}`),
+      button('Withdraw', () => withdraw(id), {class: 'quiet', 'data-do': 'withdraw', 'aria-label': `Withdraw the invitation: ${role}, ${until}`}));
+  };
+  refresh();
+  return Object.assign(h('section', {class: 'panel editor', id: 'invitations'}, h('h2', {}, 'Open invitations'), list, said), {refresh});
+}

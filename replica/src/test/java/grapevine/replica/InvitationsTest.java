@@ -20,6 +20,7 @@ import grapevine.protocol.Token;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,26 @@ class InvitationsTest {
                       .open(rm1.uri("http", "/members"))
                       .getResponseCode())
           .isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void an_unused_invitation_is_withdrawn_by_retiring_its_process() {
+    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+      for (ProcessIdentity process : List.of(FE3, RM2)) {
+        String code =
+            Invitation.code(
+                TestCluster.KEY, process, Duration.ofHours(1), System.currentTimeMillis());
+        String retire =
+            "{\"name\":\"%s\",\"%s\":true}"
+                .formatted(process.name(), process.equals(FE3) ? "frontEnd" : "notJoined");
+        assertThat(cluster.postWithMajority("rm1", "/admin/retire", retire).statusCode())
+            .isEqualTo(200);
+        assertThatThrownBy(() -> CertificateClient.first(cluster.address("rm1"), code))
+            .hasMessageContaining("was retired");
+      }
+      assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm1\",\"notJoined\":true}").body())
+          .contains("ALREADY_JOINED");
     }
   }
 

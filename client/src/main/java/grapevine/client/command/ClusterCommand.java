@@ -58,7 +58,7 @@ final class ClusterCommand {
         "A majority of the members must agree. The other members keep all records that"
             + " they received from the retired one. If it is started again, it joins as a new"
             + " member and adds the records that only it had.",
-        "If the process joined by invitation, its key is revoked."
+        "If the process was invited, its key and its unused invitations are revoked."
       },
       footerHeading = "%nExample:%n",
       footer = {
@@ -68,16 +68,25 @@ final class ClusterCommand {
   static void retire(
       @Mixin ReplicaCallOptions call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.") String name,
-      @Option(names = "--front-end", description = "NAME is a front end that joined by invitation.")
-          boolean isFrontEnd) {
-    record RetireRequest(String name, Boolean frontEnd) {}
-    String json = JsonCodec.write(new RetireRequest(name, isFrontEnd ? true : null));
+      @Option(names = "--front-end", description = "NAME is a front end that was invited.")
+          boolean isFrontEnd,
+      @Option(
+              names = "--not-joined",
+              description = "NAME is a replica manager that was invited and has not joined.")
+          boolean isNotJoined) {
+    record RetireRequest(String name, Boolean frontEnd, Boolean notJoined) {}
+    String json =
+        JsonCodec.write(
+            new RetireRequest(name, isFrontEnd ? true : null, isNotJoined ? true : null));
     call.run(
         admin -> admin.send(call.url(), "POST", "/admin/retire", json),
         (screen, answer) -> {
           if (isFrontEnd) {
             return List.of(
                 "Front end " + name + " is now blocked; it needs a new invitation to rejoin");
+          }
+          if (isNotJoined) {
+            return List.of("Any invitation of replica manager " + name + " is now withdrawn");
           }
           return List.of(
               "Retired %s; the cluster keeps its records up to number %d"

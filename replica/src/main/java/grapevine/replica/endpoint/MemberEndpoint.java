@@ -26,8 +26,9 @@ public record MemberEndpoint(MemberAdmin admin) {
 
   /**
    * @param frontEnd null for a replica manager
+   * @param notJoined true for a replica manager that was only invited
    */
-  private record Retire(String name, Boolean frontEnd) {}
+  private record Retire(String name, Boolean frontEnd, Boolean notJoined) {}
 
   /**
    * @param caller whom the caller's certificate names
@@ -79,7 +80,9 @@ public record MemberEndpoint(MemberAdmin admin) {
     if (asked.name == null) {
       answer.refuse(400, "FIELD_INVALID", "name the process to retire: {\"name\":\"rm3\"}");
     } else if (Boolean.TRUE.equals(asked.frontEnd)) {
-      admin.retireFrontEnd(asked.name, answer);
+      admin.retireInvited(ProcessIdentity.frontEnd(asked.name), answer);
+    } else if (Boolean.TRUE.equals(asked.notJoined)) {
+      admin.retireInvited(ProcessIdentity.replicaManager(asked.name), answer);
     } else {
       admin.retire(asked.name, answer);
     }

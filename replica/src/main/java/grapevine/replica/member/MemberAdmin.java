@@ -56,7 +56,7 @@ public final class MemberAdmin {
     }
   }
 
-  private record RetiredFrontEnd(String name, Member.State state) {}
+  private record RetiredProcess(String name, Member.State state) {}
 
   /** The answer to a request that has timed out, with the reason for the operator. */
   private record Refusal(int status, String code, String detail) {}
@@ -137,17 +137,24 @@ public final class MemberAdmin {
     }
   }
 
-  /** Shuts out a front end that was invited. */
-  public void retireFrontEnd(String name, Responder answer) {
-    if (!retirement.isPossible()) {
+  /**
+   * Shuts out an invited process that is not a member: a front end, or a replica manager that has
+   * not joined. Its invitations end too, whether they were used or not.
+   */
+  public void retireInvited(ProcessIdentity process, Responder answer) {
+    String name = process.name();
+    if (process.role() == ProcessIdentity.Role.REPLICA_MANAGER
+        && newest(view.report(), name).filter(it -> it.state() != Member.State.RETIRED).isPresent()) {
+      answer.refuse(
+          409, "ALREADY_JOINED", name + " has joined the cluster: retire it without --not-joined");
+    } else if (!retirement.isPossible()) {
       answer.refuse(
           409,
           "RELEASE_TOO_OLD",
           "some processes run a release that does not support invitations, so no "
               + "process was invited");
     } else if (isAllowed(view.report(), answer)) {
-      ProcessIdentity frontEnd = ProcessIdentity.frontEnd(name);
-      shutOut(frontEnd, () -> new RetiredFrontEnd(name, Member.State.RETIRED), answer);
+      shutOut(process, () -> new RetiredProcess(name, Member.State.RETIRED), answer);
     }
   }
 

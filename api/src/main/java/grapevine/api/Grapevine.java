@@ -325,7 +325,7 @@ public final class Grapevine implements AutoCloseable {
   public Subscription follow(Request request, Watcher<String> watcher) {
     Call call = request.toCall(false);
     return subscribe(
-        () -> frontEnds.follow(call, event -> watcher.changed(event.toString()), endOf(watcher)));
+        () -> frontEnds.follow(call, event -> watcher.changed(event.toString()), watcher::connected, endOf(watcher)));
   }
 
   /** Cancels the calls in progress, and ends all subscriptions. The session stays valid. */
@@ -393,7 +393,7 @@ public final class Grapevine implements AutoCloseable {
 
   /** Opens one stream for these watches, and tells the watcher if it ends. */
   Subscription watch(Watcher<?> watcher, WatchTarget... watches) {
-    return subscribe(() -> frontEnds.watch(List.of(watches), endOf(watcher)));
+    return subscribe(() -> frontEnds.watch(List.of(watches), watcher::connected, endOf(watcher)));
   }
 
   /**

@@ -42,7 +42,7 @@ public final class Kitchen {
    * The same, and the orders for later in the same stream. At a front end of an earlier release,
    * the two watchers have a thread each, and both get the open orders.
    *
-   * @param open alone is told if the subscription ends
+   * @param open alone is told of connections, and if the subscription ends
    * @param later gets the orders for later, the next one first
    */
   public Subscription follow(Watcher<List<Order>> open, Watcher<List<Order>> later) {

@@ -25,6 +25,13 @@ public interface Watcher<T> {
   }
 
   /**
+   * Called with true before the changes of each new connection, and with false once when all front
+   * ends have failed in a row. The subscription goes on trying. A watcher never gets the states
+   * that came and went between two connections.
+   */
+  default void connected(boolean isConnected) {}
+
+  /**
    * Called when no more changes will come, unless that is because the subscription was closed. Lost
    * connections do not end it. If this method is not overridden, it throws the reason, which Java
    * prints.

@@ -96,18 +96,18 @@ public final class FrontEndFailover implements AutoCloseable {
    * @param onEnd gets a {@link RequestFailed} if a front end refuses to continue, or else what a
    *     watcher has thrown
    */
-  public LiveStream watch(List<WatchTarget> watches, Consumer<RuntimeException> onEnd) {
+  public LiveStream watch(List<WatchTarget> watches, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
     List<WatchTarget> traced =
         watches.stream()
             .map(watch -> new WatchTarget(watch.name(), watch.earlier(), traced(watch.watcher())))
             .toList();
-    return open(EventStreamSubscription.of(traced), onEnd);
+    return open(EventStreamSubscription.of(traced), onConnection, onEnd);
   }
 
   /** The same for any stream. The watcher gets the data of each event as it is. */
   public LiveStream follow(
-      Call call, Consumer<JsonNode> watcher, Consumer<RuntimeException> onEnd) {
-    return open(EventStreamSubscription.of(call, traced(watcher)), onEnd);
+      Call call, Consumer<JsonNode> watcher, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
+    return open(EventStreamSubscription.of(call, traced(watcher)), onConnection, onEnd);
   }
 
   private Consumer<JsonNode> traced(Consumer<JsonNode> watcher) {
@@ -117,7 +117,7 @@ public final class FrontEndFailover implements AutoCloseable {
     };
   }
 
-  private LiveStream open(EventStreamSubscription feed, Consumer<RuntimeException> onEnd) {
+  private LiveStream open(EventStreamSubscription feed, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
     return new LiveStream(
         urls,
         connection,
@@ -125,6 +125,7 @@ public final class FrontEndFailover implements AutoCloseable {
         feed,
         refusal -> session.session().causalToken() != null && dropToken(refusal),
         Pause.SLEEPING, // a stream tries for ever, so it must never do without its pauses
+        onConnection,
         onEnd);
   }
 

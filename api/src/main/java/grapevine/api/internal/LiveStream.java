@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
@@ -27,13 +28,19 @@ public final class LiveStream implements AutoCloseable {
   private final CurrentSession session;
   private final Predicate<Problem> mends;
   private final FrontEndFailover.Pause pause;
+  private final Consumer<Boolean> onConnection;
   private final Thread thread;
+
+  /** Whether the front end that is being tried has opened a stream. */
+  private final AtomicBoolean isConnected = new AtomicBoolean();
+
   private volatile boolean isClosed;
   private List<okhttp3.Call> open = List.of();
 
   /**
    * @param mends changes the session if that is why the stream was refused, and tells whether it
    *     did
+   * @param onConnection gets true when a front end opens the stream, and false when none does
    * @param onEnd gets a {@link RequestFailed} if the stream is refused, or what the watcher has
    *     thrown
    */
@@ -44,12 +51,14 @@ public final class LiveStream implements AutoCloseable {
       EventStreamSubscription feed,
       Predicate<Problem> mends,
       FrontEndFailover.Pause pause,
+      Consumer<Boolean> onConnection,
       Consumer<RuntimeException> onEnd) {
     this.urls = urls;
     this.connection = connection;
     this.session = session;
     this.mends = mends;
     this.pause = pause;
+    this.onConnection = onConnection;
     this.thread = daemon(() -> run(feed, onEnd));
     thread.start();
   }
@@ -77,9 +86,14 @@ public final class LiveStream implements AutoCloseable {
     RuntimeException reason = null;
     try {
       ReconnectBackoff backoff = new ReconnectBackoff(urls.size(), new Random());
+      long failures = 0;
       for (int i = 0; !isClosed; i = (i + 1) % urls.size()) {
         long startNanos = System.nanoTime();
         Duration retryAfter = follow(urls.get(i), List.of(feed));
+        failures = isConnected.getAndSet(false) ? 0 : failures + 1;
+        if (failures == urls.size() && !isClosed) {
+          onConnection.accept(false);
+        }
         if (!isClosed) { // the watcher may have swallowed the interrupt
           pause.of(backoff.next(Duration.ofNanos(System.nanoTime() - startNanos), retryAfter));
         }
@@ -122,6 +136,9 @@ public final class LiveStream implements AutoCloseable {
   private Duration follow(HttpUrl frontEnd, EventStreamSubscription feed, okhttp3.Call call) {
     try (Response response = call.execute()) {
       if (response.code() == 200) {
+        if (!isConnected.getAndSet(true) && !isClosed) {
+          onConnection.accept(true);
+        }
         read(response.body().source(), feed);
       } else if (response.code() == 429 || response.code() >= 500) {
         return Objects.requireNonNullElse(FrontEndConnection.retryAfter(response), Duration.ZERO);

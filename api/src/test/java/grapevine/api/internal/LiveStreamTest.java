@@ -36,6 +36,7 @@ class LiveStreamTest {
   private final BlockingQueue<JsonNode> claimed = new LinkedBlockingQueue<>();
   private final BlockingQueue<Duration> pauses = new LinkedBlockingQueue<>();
   private final BlockingQueue<RuntimeException> ends = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Boolean> connections = new LinkedBlockingQueue<>();
   private final Semaphore goOn = new Semaphore(0);
   private final Map<String, MockResponse> atFirst = new ConcurrentHashMap<>();
   private LiveStream stream;
@@ -67,6 +68,19 @@ class LiveStreamTest {
     assertThat(firstId(offers)).isEqualTo("a");
     assertThat(firstId(claimed)).isEqualTo("b");
     assertThat(first.getRequestCount()).isEqualTo(1);
+  }
+
+  @Test
+  void the_watcher_hears_once_that_no_front_end_answers_and_then_that_one_does() throws Exception {
+    atFirst.put(BOTH, problem(503, "OVERLOADED").build());
+    second.enqueue(problem(503, "OVERLOADED").build());
+    second.enqueue(staysOpen(list("offers", "a")));
+    watchBoth();
+    next(pauses);
+    assertThat(connections).as("the second front end was not tried yet").isEmpty();
+    goOn.release(3);
+    assertThat(firstId(offers)).isEqualTo("a");
+    assertThat(connections).containsExactly(false, true);
   }
 
   @Test
@@ -221,6 +235,7 @@ class LiveStreamTest {
               pauses.add(duration);
               goOn.acquire();
             },
+            connections::add,
             ends::add);
   }
 

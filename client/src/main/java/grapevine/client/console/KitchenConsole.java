@@ -35,6 +35,7 @@ public final class KitchenConsole extends OrderConsole {
   private final Optional<TicketDispatcher> printing;
   private final KitchenOrders orders;
   private final OrderMessagePoller messages;
+  private volatile boolean isCutOff;
 
   /**
    * @param printing prints the tickets; empty for none
@@ -95,9 +96,35 @@ public final class KitchenConsole extends OrderConsole {
 
   @Override
   void open() {
+    printing.ifPresent(this::seeFinished);
     orders.both(list("open"), later());
     dishes.addAll(api.send(Requests.dishes(restaurant)).asPageOf(Dish.class).items());
     printing.ifPresent(tickets -> tickets.learnMenu(dishes));
+  }
+
+  /** An order can come and go while no stream is open, and is then in none of a stream's lists. */
+  private void seeFinished(TicketDispatcher tickets) {
+    api.send(firstPage(Requests.inbox(restaurant, "all"))).asPageOf(Order.class).items().stream()
+        // A listed order is left to the stream, whose older pages would undo its end.
+        .filter(order -> order.isFinal() && !board.isListed(order.id()))
+        .forEach(tickets::ended);
+  }
+
+  /** Runs on the stream's thread, before the pages of the new connection. */
+  private void connected(TicketDispatcher tickets, boolean isConnected) {
+    if (!isConnected) {
+      print("NO CONNECTION: no front end answers, so new orders get no tickets. Still trying.");
+    } else {
+      if (isCutOff) {
+        print("Connected again. The orders that are still to be cooked get their tickets now.");
+      }
+      try {
+        seeFinished(tickets);
+      } catch (GrapevineException failure) {
+        print("Could not check whether orders were finished without a ticket.");
+      }
+    }
+    isCutOff = !isConnected;
   }
 
   private Page<Order> list(String status) {
@@ -142,10 +169,7 @@ public final class KitchenConsole extends OrderConsole {
         }
       } catch (GrapevineException failure) {
         if (!OrderActions.isDefinite(failure.status())) {
-          String number = OrderText.number(left);
-          print(
-              "%s is no longer listed and may have been cancelled. Type show %s to find out."
-                  .formatted(number, number));
+          board.unexplained().stream().map(OrderText::number).forEach(this::warnOfUnexplained);
           return;
         }
       }
@@ -156,9 +180,21 @@ public final class KitchenConsole extends OrderConsole {
     }
   }
 
+  private void warnOfUnexplained(String number) {
+    print(
+        "%s is no longer listed and may have been cancelled. Type show %s to find out."
+            .formatted(number, number));
+  }
+
   @Override
   Subscription follow() {
-    Subscription stream = api.followKitchen(restaurant, orders::open, orders::later, this::ended);
+    Subscription stream =
+        api.followKitchen(
+            restaurant,
+            orders::open,
+            orders::later,
+            isConnected -> printing.ifPresent(tickets -> connected(tickets, isConnected)),
+            this::ended);
     messages.start();
     return stream;
   }

@@ -304,6 +304,10 @@ final class OrderBoard {
     return entries.containsKey(id);
   }
 
+  synchronized boolean isListed(String id) {
+    return knows(id) && entries.get(id).place() == Visibility.HERE;
+  }
+
   synchronized List<String> numbers() {
     return here().stream().map(entry -> String.valueOf(entry.number())).toList();
   }

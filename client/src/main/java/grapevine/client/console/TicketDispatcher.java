@@ -41,33 +41,63 @@ public final class TicketDispatcher {
     ticket.learnMenu(dishes);
   }
 
-  /** Looks for orders to print. Those of the first page were printed before this desk opened. */
+  /** Looks for orders to print. Those of the first page may have been printed by an earlier run. */
   synchronized void see(Page<Order> page) {
     for (Order order : page.items()) {
       if (order.isToBeCooked()) {
         see(order);
-      } else if (order.status().equals("READY")) {
-        seeReady(order);
+      } else if (order.isCooked()) {
+        seeCooked(order);
       }
     }
-    isOpen = true;
+    if (!isOpen) {
+      isOpen = true;
+      nameEarlier(page);
+    }
   }
 
-  /** Takes an order that has left the list. Only one that the cooks know of needs a ticket. */
-  synchronized void ended(Order order) {
-    Order before = printed.get(order.id());
-    if (before != null && order.isCalledOff() && !before.isCalledOff()) {
-      print(order);
+  private void nameEarlier(Page<Order> first) {
+    List<String> earlier =
+        first.items().stream().filter(Order::isToBeCooked).map(OrderText::number).toList();
+    if (!earlier.isEmpty()) {
+      news.accept(
+          "Not printed now, because accepted before this start: %s. If a ticket is missing, type print with its number."
+              .formatted(String.join(", ", earlier)));
     }
   }
 
   /**
-   * Nothing is left to cook, but its bag must not leave if it is called off, nor as paid if it is
-   * not.
+   * Takes an order that is not on the list. A cancellation needs a ticket only if the cooks know of
+   * the order.
    */
-  private void seeReady(Order order) {
+  synchronized void ended(Order order) {
+    if (order.isCooked()) {
+      seeCooked(order);
+    } else if (order.isCalledOff()) {
+      printer.movedOn(order.id(), order.status());
+      Order before = printed.get(order.id());
+      if (before != null && !before.isCalledOff()) {
+        print(order);
+      }
+    }
+  }
+
+  /**
+   * A stream skips the states that an order had while no front end answered. A first ticket would
+   * now get the order cooked twice, so the cook is told instead. But a bag that is still here must
+   * not leave with the wrong dishes, nor as paid if it is not.
+   */
+  private void seeCooked(Order order) {
+    printer.movedOn(order.id(), order.status());
+    boolean isHere = order.status().equals("READY");
     Order before = printed.putIfAbsent(order.id(), order);
-    if (before != null && (before.isCalledOff() || order.paid() != before.paid())) {
+    if (before == null && isOpen) {
+      String number = OrderText.number(order);
+      news.accept(
+          "%s got NO TICKET, because it is already %s.%s"
+              .formatted(
+                  number, order.status(), isHere ? " For a ticket, type print " + number + "." : ""));
+    } else if (before != null && isHere && (before.isCalledOff() || isChanged(order, before))) {
       print(order);
     }
   }
@@ -91,7 +121,7 @@ public final class TicketDispatcher {
   /** Prints an order for the kitchen, however often it was printed. */
   synchronized void print(Order order) {
     Order before = printed.put(order.id(), order);
-    printer.print(OrderText.number(order), ticket.forKitchen(order, before));
+    printer.print(order.id(), OrderText.number(order), ticket.forKitchen(order, before));
     List<String> numbered = ticket.numbered(order);
     if (!numbered.isEmpty()) {
       news.accept(
@@ -100,6 +130,6 @@ public final class TicketDispatcher {
   }
 
   synchronized void printForBag(Order order) {
-    printer.print(OrderText.number(order), ticket.forBag(order));
+    printer.print(order.id(), OrderText.number(order), ticket.forBag(order));
   }
 }

@@ -47,6 +47,8 @@ public record Order(
     long unpaidPence)
     implements Bill {
   private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
+  private static final Set<String> COOKED =
+      Set.of("READY", "OUT_FOR_DELIVERY", "COMPLETED", "DELIVERY_FAILED");
   private static final FreeText NONE = new FreeText("");
 
   public record Recipient(FreeText name, FreeText line1, FreeText line2, FreeText phone) {}
@@ -106,6 +108,11 @@ public record Order(
   /** Whether the kitchen has accepted it, and not finished it. */
   public boolean isToBeCooked() {
     return status.equals("ACCEPTED") || status.equals("PREPARING");
+  }
+
+  /** Whether the kitchen has finished it, and it was not called off afterwards. */
+  public boolean isCooked() {
+    return COOKED.contains(status);
   }
 
   /** Whether it has come to nothing before it left the kitchen. */

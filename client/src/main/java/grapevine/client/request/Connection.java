@@ -83,16 +83,23 @@ public final class Connection implements AutoCloseable {
 
   public Subscription followOrder(String orderId, Consumer<Order> watcher) {
     return grapevine.follow(
-        orderId, new Listener<>((order, isCut) -> watcher.accept(read(order)), () -> {}));
+        orderId, new Listener<>((order, isCut) -> watcher.accept(read(order)), any -> {}, () -> {}));
   }
 
-  /** Runs {@code onEnd} if a front end refuses to go on. */
+  /**
+   * Runs {@code onEnd} if a front end refuses to go on.
+   *
+   * @param onConnection see {@link Watcher#connected}
+   */
   public Subscription followKitchen(
       String restaurantId,
       Consumer<Page<Order>> open,
       Consumer<Page<Order>> later,
+      Consumer<Boolean> onConnection,
       Runnable onEnd) {
-    return grapevine.kitchen(restaurantId).follow(pages(open, onEnd), pages(later, onEnd));
+    return grapevine
+        .kitchen(restaurantId)
+        .follow(pages(open, onConnection, onEnd), pages(later, any -> {}, onEnd));
   }
 
   /** Without an area, it follows the offers of all places. */
@@ -101,8 +108,8 @@ public final class Connection implements AutoCloseable {
       Consumer<Page<Order>> offers,
       Consumer<Page<Order>> claimed,
       Runnable onEnd) {
-    var offered = pages(offers, onEnd);
-    var own = pages(claimed, onEnd);
+    var offered = pages(offers, any -> {}, onEnd);
+    var own = pages(claimed, any -> {}, onEnd);
     return area.map(
             near ->
                 near.districts() != null
@@ -126,7 +133,7 @@ public final class Connection implements AutoCloseable {
   }
 
   private static Watcher<List<grapevine.api.Order>> pages(
-      Consumer<Page<Order>> watcher, Runnable onEnd) {
+      Consumer<Page<Order>> watcher, Consumer<Boolean> onConnection, Runnable onEnd) {
     // An event changes one order of up to 1,000, so the others are not read again.
     Map<grapevine.api.Order, Order> known = new HashMap<>();
     return new Listener<>(
@@ -139,17 +146,20 @@ public final class Connection implements AutoCloseable {
                       .toList(),
                   isCut));
         },
+        onConnection,
         onEnd);
   }
 
   /** Forwards each update of a subscription, together with whether the list was truncated. */
   private static final class Listener<T> implements Watcher<T> {
     private final BiConsumer<T, Boolean> onChange;
+    private final Consumer<Boolean> onConnection;
     private final Runnable onEnd;
     private boolean isCut;
 
-    Listener(BiConsumer<T, Boolean> onChange, Runnable onEnd) {
+    Listener(BiConsumer<T, Boolean> onChange, Consumer<Boolean> onConnection, Runnable onEnd) {
       this.onChange = onChange;
+      this.onConnection = onConnection;
       this.onEnd = onEnd;
     }
 
@@ -161,6 +171,11 @@ public final class Connection implements AutoCloseable {
     @Override
     public void cut(boolean isNowCut) {
       isCut = isNowCut;
+    }
+
+    @Override
+    public void connected(boolean isConnected) {
+      onConnection.accept(isConnected);
     }
 
     @Override

@@ -67,6 +67,12 @@ final class EscPos {
     return bytes.toByteArray();
   }
 
+  /** Puts these lines at the top of a finished ticket, on the same piece of paper. */
+  byte[] above(byte[] ticket) {
+    bytes.writeBytes(ticket);
+    return bytes.toByteArray();
+  }
+
   /** Whether a letter was printed as "?" so far. */
   boolean hasLostLetters() {
     return hasLostLetters;

@@ -1,5 +1,6 @@
 package grapevine.client.ticket;
 
+import grapevine.client.ticket.EscPos.Size;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,7 +11,8 @@ import java.util.function.Consumer;
 
 /**
  * Sends tickets to a printer in order, on its own thread. While the printer is unavailable, tickets
- * are queued and the cook sees a warning. Thread-safe.
+ * are queued and the cook sees a warning. A ticket that may be a copy, or whose order has moved on
+ * while it was queued, says so at its top. Thread-safe.
  */
 public final class TicketPrinter implements AutoCloseable {
   private static final int WAITING_MAX = 1_000;
@@ -22,11 +24,17 @@ public final class TicketPrinter implements AutoCloseable {
   private static final int DOUBTS_MAX = 3;
 
   private static final class Job {
+    final String orderId;
     final String name;
     final byte[] ticket;
     int doubts;
+    boolean isLate;
 
-    Job(String name, byte[] ticket) {
+    /** Null until the order needs no more cooking. */
+    String newStatus;
+
+    Job(String orderId, String name, byte[] ticket) {
+      this.orderId = orderId;
       this.name = name;
       this.ticket = ticket;
     }
@@ -67,18 +75,29 @@ public final class TicketPrinter implements AutoCloseable {
   /**
    * @param name of the order, for messages
    */
-  public synchronized void print(String name, byte[] ticket) {
+  public synchronized void print(String orderId, String name, byte[] ticket) {
     if (waiting.size() >= WAITING_MAX) {
       news.accept(
           "%s was not printed: %d tickets are already queued. Check the printer, then type print %s."
               .formatted(name, WAITING_MAX, name));
       return;
     }
-    waiting.add(new Job(name, ticket));
+    Job job = new Job(orderId, name, ticket);
+    job.isLate = isAway;
+    waiting.add(job);
     if (isAway) {
       news.accept(name + " is NOT PRINTED yet: it is queued for " + port.name() + ".");
     }
     notifyAll();
+  }
+
+  /** Notes on the queued tickets of an order that it needs no more cooking. */
+  public synchronized void movedOn(String orderId, String status) {
+    for (Job job : waiting) {
+      if (job.orderId.equals(orderId)) {
+        job.newStatus = status;
+      }
+    }
   }
 
   private void work() {
@@ -104,7 +123,7 @@ public final class TicketPrinter implements AutoCloseable {
     CompletableFuture.delayedExecutor(stuck.toMillis(), TimeUnit.MILLISECONDS)
         .execute(() -> failed(job, "it is not accepting data"));
     try {
-      port.send(job.ticket);
+      port.send(withWarnings(job));
       sent();
     } catch (IOException e) {
       if (e instanceof PrinterPort.ConnectionReset && ++job.doubts == DOUBTS_MAX) {
@@ -114,6 +133,23 @@ public final class TicketPrinter implements AutoCloseable {
       failed(job, e.getMessage());
       Thread.sleep(again.toMillis());
     }
+  }
+
+  /** Without these warnings, a cook would make an order twice. They fit all paper. */
+  private synchronized byte[] withWarnings(Job job) {
+    boolean isOutdated = job.isLate && job.newStatus != null;
+    if (!isOutdated && job.doubts == 0) {
+      return job.ticket;
+    }
+    EscPos warnings = new EscPos(PaperWidth.MM_58);
+    if (job.doubts > 0) {
+      warnings.line(Size.LARGE, true, "MAY BE A COPY");
+    }
+    if (isOutdated) {
+      warnings.line(Size.LARGE, true, "LATE TICKET");
+      warnings.line(Size.TALL, "Do not cook. The order is now " + job.newStatus + ".");
+    }
+    return warnings.above(job.ticket);
   }
 
   private synchronized void sent() {
@@ -138,6 +174,7 @@ public final class TicketPrinter implements AutoCloseable {
   private synchronized void failed(Job job, String why) {
     if (!isAway && job.equals(waiting.peek())) {
       isAway = true;
+      waiting.forEach(queued -> queued.isLate = true);
       news.accept(
           "NOT PRINTED yet: %s. Check %s (%s). Tickets are queued until the printer is back."
               .formatted(names(), port.name(), why));

@@ -13,12 +13,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TicketDispatcherTest {
   @TempDir Path folder;
+  private final List<String> news = new ArrayList<>();
 
   private static Page<Order> page(String status, int quantity) {
     return new ApiResponse(
@@ -36,17 +44,21 @@ class TicketDispatcherTest {
     Files.deleteIfExists(file);
     try (TicketPrinter printer = new TicketPrinter(new PrinterPort.Local(file), problem -> {})) {
       TicketDispatcher printing =
-          new TicketDispatcher(printer, new TicketRenderer(PaperWidth.MM_80), news -> {});
+          new TicketDispatcher(printer, new TicketRenderer(PaperWidth.MM_80), news::add);
       for (Page<Order> page : pages) {
-        Order order = page.items().get(0);
-        if (order.isFinal()) {
-          printing.ended(order);
-        } else {
-          printing.see(page);
-        }
+        show(printing, page);
       }
     }
     return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+  }
+
+  private static void show(TicketDispatcher printing, Page<Order> page) {
+    Order order = page.items().get(0);
+    if (order.isFinal()) {
+      printing.ended(order);
+    } else {
+      printing.see(page);
+    }
   }
 
   @Test
@@ -88,6 +100,62 @@ class TicketDispatcherTest {
   @Test
   void what_was_accepted_before_the_desk_opened_is_not_printed_again() throws IOException {
     assertThat(printed(page("ACCEPTED", 1), page("PREPARING", 1))).isEmpty();
+    assertThat(news).singleElement().asString().contains("accepted before", "KD 471");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READY", "OUT_FOR_DELIVERY", "COMPLETED", "DELIVERY_FAILED"})
+  void an_order_that_was_cooked_while_the_stream_was_away_is_named_once(String status)
+      throws IOException {
+    assertThat(printed(page(status, 1), page(status, 1))).isEmpty();
+    assertThat(printed(page("ACCEPTED", 1), page(status, 1))).isEmpty();
+    news.removeIf(line -> line.contains("accepted before"));
+    assertThat(news).isEmpty();
+
+    assertThat(printed(page("PLACED", 1), page(status, 1), page(status, 1))).isEmpty();
+    assertThat(news).singleElement().asString().contains("KD 471 got NO TICKET", status);
+  }
+
+  @Test
+  void a_change_gets_its_ticket_even_if_the_order_is_first_seen_again_as_ready()
+      throws IOException {
+    assertThat(printed(page("PLACED", 2), page("ACCEPTED", 2), page("READY", 1), page("READY", 1)))
+        .containsOnlyOnce("NOW 1 x Pie (was 2)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READY", "CANCELLED"})
+  void a_ticket_says_so_if_its_order_has_moved_on_while_it_waited(String status)
+      throws InterruptedException {
+    Semaphore told = new Semaphore(0);
+    Semaphore switchedOn = new Semaphore(0);
+    BlockingQueue<String> paper = new LinkedBlockingQueue<>();
+    PrinterPort port =
+        new PrinterPort() {
+          @Override
+          public void send(byte[] ticket) throws IOException {
+            if (switchedOn.availablePermits() == 0) {
+              throw new IOException("Connection refused");
+            }
+            paper.add(new String(ticket, StandardCharsets.ISO_8859_1));
+          }
+
+          @Override
+          public String name() {
+            return "the printer";
+          }
+        };
+    try (TicketPrinter printer = new TicketPrinter(port, problem -> told.release())) {
+      TicketDispatcher printing =
+          new TicketDispatcher(printer, new TicketRenderer(PaperWidth.MM_80), news::add);
+      show(printing, page("PLACED", 1));
+      show(printing, page("ACCEPTED", 1));
+      assertThat(told.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+      show(printing, page(status, 1));
+      switchedOn.release();
+      assertThat(paper.poll(1, TimeUnit.MINUTES))
+          .containsSubsequence("LATE TICKET", status, "KD 471", "1 x Pie");
+    }
   }
 
   @Test

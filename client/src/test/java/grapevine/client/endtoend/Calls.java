@@ -133,7 +133,7 @@ record Calls(FrontEndFailover frontEnds) {
   }
 
   LiveStream watch(WatchTarget... watches) {
-    return frontEnds.watch(List.of(watches), reason -> {});
+    return frontEnds.watch(List.of(watches), isConnected -> {}, reason -> {});
   }
 
   private Answer post(String path, JsonNode body, String key) {

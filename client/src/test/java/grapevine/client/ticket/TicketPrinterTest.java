@@ -65,7 +65,10 @@ class TicketPrinterTest {
         printed.add(take(server, resets));
       }
     }
-    assertThat(printed).containsExactly("KD 471", "KD 471", "KD 472", "KD 472", "KD 472", "KD 473");
+    assertThat(printed)
+        .map(ticket -> ticket.replaceFirst("(?s).*MAY BE A COPY\n", "copy of "))
+        .containsExactly(
+            "KD 471", "copy of KD 471", "KD 472", "copy of KD 472", "copy of KD 472", "KD 473");
     assertThat(news)
         .last()
         .asString()
@@ -148,7 +151,7 @@ class TicketPrinterTest {
 
   private static void print(TicketPrinter printer, String... names) {
     for (String name : names) {
-      printer.print(name, name.getBytes(US_ASCII));
+      printer.print(name, name, name.getBytes(US_ASCII));
     }
   }
 

@@ -25,7 +25,8 @@ public sealed interface ShopQuery<A extends Answer> extends Query<A> {
   record GetOnlyShop() implements ShopQuery<FoundShop> {}
 
   /**
-   * @param wishes the addresses to ask for, if somebody runs the shop and it was given none yet
+   * @param wishes not empty if somebody runs the shop and it was given no address yet. Front ends
+   *     of level 6 ask for these addresses; later ones transliterate the name first
    * @param indexed whether search engines should list it
    * @param alone whether the cluster is for one restaurant
    * @param publicUrl the operator's setting; null if there is none

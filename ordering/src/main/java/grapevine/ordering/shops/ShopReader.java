@@ -118,7 +118,7 @@ public record ShopReader(
         given(id).isEmpty() && (restaurant.profile() != null || facts.ownerOf(id).isPresent());
     return new ShopQuery.FoundShop(
         new Shop(id, front.address(), front.colour(), front.logo(), front.cover(), pictures),
-        wantsAddress ? ShopSlug.wishes(id, profile) : List.of(),
+        wantsAddress ? ShopSlug.wishes(id, profile.name(), profile) : List.of(),
         isIndexed(restaurant),
         facts.settings().business() == Settings.Business.ONE_RESTAURANT,
         facts.settings().publicUrl());

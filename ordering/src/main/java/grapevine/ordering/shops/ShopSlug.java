@@ -65,17 +65,22 @@ public final class ShopSlug {
     return at < 0 ? address : address.substring(at + BEFORE_ID.length());
   }
 
-  /** The addresses that suit a restaurant, the best first. The last is free in all likelihood. */
-  public static List<String> wishes(String restaurantId, RestaurantProfile profile) {
+  /**
+   * The addresses that suit a restaurant, the best first. The last is free in all likelihood.
+   *
+   * @param spelled the restaurant's name, as far as possible in Latin letters
+   */
+  public static List<String> wishes(
+      String restaurantId, String spelled, RestaurantProfile profile) {
     String name =
-        Stream.concat(Stream.of(profile.name()), profile.cuisines().stream())
+        Stream.concat(Stream.of(spelled), profile.cuisines().stream())
             .map(text -> shortened(of(text)))
             .filter(text -> text.length() >= CHARS_MIN && !isLikeId(text))
             .findFirst()
             .orElse("restaurant");
     List<String> wishes = new ArrayList<>();
     // A cuisine alone is nobody's name.
-    if (name.equals(shortened(of(profile.name())))) {
+    if (name.equals(shortened(of(spelled)))) {
       wishes.add(name);
     }
     if (profile.postcode() != null) {

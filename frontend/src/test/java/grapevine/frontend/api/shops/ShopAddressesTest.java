@@ -54,10 +54,20 @@ class ShopAddressesTest {
             "creme-brulee-and-co",
             "golabki",
             "susses",
+            "bei-jing-fan-dian",
+            "bei-jing-kitchen",
             "chinese-dh1",
-            "kitchen",
-            "chinese-2",
             "long-name-long-name-long-name-long-name-long-name");
+  }
+
+  @Test
+  void a_name_in_another_script_is_transliterated() {
+    List<String> names =
+        List.of("Пельменная", "ПЕЛЬМЕННАЯ", "Кафе 24 🍕", "Ταβέρνα Ζορμπάς", "すし さくら", "Əli");
+
+    assertThat(names.stream().map(street::open).map(street::address))
+        .containsExactly(
+            "pelmennaya", "pelmennaya-dh1", "kafe-24", "taverna-zormpas", "sushi-sakura", "eli");
   }
 
   @Test

@@ -6991,7 +6991,8 @@ components:
         SALE: an order as it was placed, once it is completed or its card is charged. SHORTENING: the kitchen removed dishes. PAYMENT: a card was
         charged, or money was collected at the door. These three have the time at which the order reached the kitchen. CORRECTION: an operator
         removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
-        cancelled a completed order. REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
+        cancelled a completed order. If a concurrent completion or cancellation wins, a second CANCELLATION with opposite amounts reverses it.
+        REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
         that money came back, and is owed. REFUND_REPAID: it was paid after all. REFUND_CANCELLED: the refund is neither paid nor owed. DISPUTE and
         DISPUTE_WON: a bank took money back, or returned it; the sale and its tax stay. ADJUSTMENT: see `cashUpDay`. Whatever happened below feature
         level 7 has the time of its sale.
@@ -7172,7 +7173,7 @@ components:
         dispute: {type: string, description: 'The status of a dispute, as Stripe names it. Couriers do not see it'}
         handedOverAsPaid: {const: true, description: 'Present if the order was shown as paid online when it was completed'}
         collectedPence: {$ref: '#/components/schemas/Pence',
-          description: The amount collected at the door. Present only after an operator has corrected the order}
+          description: The amount collected at the door. Present only after a correction or a concurrent change has altered the amount due}
     Refund:
       type: object
       additionalProperties: false

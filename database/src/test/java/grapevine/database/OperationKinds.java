@@ -31,6 +31,7 @@ import grapevine.ordering.orders.AssignDriver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderPrivacySettings;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
@@ -271,7 +272,8 @@ final class OperationKinds {
         saysWhen ? some.millis() : null,
         kind == OrderCommandKind.ACCEPT && some.chance(0.3) ? some.millis() : null,
         kind == OrderCommandKind.DELIVER || kind == OrderCommandKind.FAIL ? account(some) : null,
-        null);
+        null,
+        move.to() == OrderStatus.COMPLETED && !isDelay ? Long.valueOf(some.below(900)) : null);
   }
 
   private static Operation registerName(Universe some) {

@@ -19,6 +19,8 @@ import grapevine.ordering.Bounds;
  *     all others and below feature level 6
  * @param paidOnline true if the command completes an order that was shown as paid online, so that
  *     nobody has collected anything; else null, and not written
+ * @param collectedPence what any other completed order showed as due at the door; null, and then
+ *     not written, for other commands and below feature level 7
  */
 public record OrderCommand(
     String orderId,
@@ -30,7 +32,8 @@ public record OrderCommand(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long readyAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) String deliveredBy,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean paidOnline)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean paidOnline,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long collectedPence)
     implements OrderEvent {
   public OrderCommand {
     if (!CommandAuthorization.isEverAllowed(kind, by)) {
@@ -40,6 +43,21 @@ public record OrderCommand(
     if (kind == OrderCommandKind.DELAY && readyAtMillis == null) {
       throw new IllegalArgumentException("readyAtMillis is required to delay an order");
     }
+  }
+
+  /** A command that does not say what was collected. */
+  public OrderCommand(
+      String orderId,
+      String customerId,
+      ActorRole by,
+      OrderCommandKind kind,
+      String reason,
+      long atMillis,
+      Long readyAtMillis,
+      Long dueAtMillis,
+      String deliveredBy,
+      Boolean paidOnline) {
+    this(orderId, customerId, by, kind, reason, atMillis, readyAtMillis, dueAtMillis, deliveredBy, paidOnline, null);
   }
 
   /** A command without a time at which the order will be ready. */
@@ -55,6 +73,9 @@ public record OrderCommand(
 
   @Override
   public int level() {
+    if (collectedPence != null) {
+      return FeatureLevel.SEVENTH;
+    }
     if (deliveredBy != null || paidOnline != null) {
       return FeatureLevel.SIXTH;
     }

@@ -57,6 +57,16 @@ public final class OrderFold {
     if (!completions.isEmpty() && completions.stream().allMatch(it -> it.paidOnline() != null)) {
       order = order.completedAsPaid();
     }
+    // Food is handed over once, however many tablets say so.
+    long collectedPence = -1;
+    for (OrderCommand completion : completions) {
+      if (completion.collectedPence() != null) {
+        collectedPence = Math.max(collectedPence, completion.collectedPence());
+      }
+    }
+    if (collectedPence >= 0) {
+      order = order.withCollected(collectedPence);
+    }
     boolean wasCompleted = before.isCompleted() || !completions.isEmpty();
     if (wasCompleted && (status != OrderStatus.COMPLETED || !corrected.isEmpty())) {
       order = order.withCollectedFixed().withLeft(corrected);

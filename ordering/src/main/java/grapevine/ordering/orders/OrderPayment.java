@@ -21,8 +21,8 @@ import java.util.List;
  * @param openedAt when an order that was to be paid online reached the kitchen
  * @param dispute as in {@link ProviderStatus}
  * @param handedOverAsPaid true if all who completed the order saw it as paid online; else null
- * @param collectedPence what was collected at the door before an operator corrected the order; null
- *     without a correction
+ * @param collectedPence what was collected at the door before a correction or a late merge changed
+ *     the amount due; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderPayment(

@@ -36,7 +36,7 @@ public record LedgerEntry(
     PAYMENT,
     /** An operator has removed dishes from a completed order. */
     CORRECTION,
-    /** An order with a sale has come to nothing. */
+    /** An order with a sale has come to nothing, or a concurrent event has overruled that. */
     CANCELLATION,
     REFUND,
     /** The money of a refund has come back, and the restaurant owes it to the customer. */

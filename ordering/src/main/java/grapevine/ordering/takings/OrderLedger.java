@@ -10,6 +10,7 @@ import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.MoneyJournal.Item;
@@ -19,6 +20,7 @@ import grapevine.ordering.takings.LedgerEntry.Kind;
 import grapevine.protocol.MemberId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The ledger entries of one order: a pure function of the order's rows and its {@link
@@ -41,6 +44,11 @@ public final class OrderLedger {
    * @param number counts the order's refunds from 1
    */
   record EnteredRefund(int number, LedgerEntry entry, SaleBalance.Credit credit) {}
+
+  /** Clocks can be wrong, but an event has a higher Lamport timestamp than those it has seen. */
+  private static final Comparator<OrderProgress.Event> CAUSE_FIRST =
+      Comparator.comparingLong(OrderProgress.Event::lamport)
+          .thenComparing(OrderProgress.Event::callId);
 
   private final OrderReader.Found found;
   private final MoneyJournal journal;
@@ -61,12 +69,15 @@ public final class OrderLedger {
   /** Null without a sale. */
   private SaleBalance balance;
 
+  /** What was left of the sale when it was cancelled; null before that. */
+  private LedgerAmounts cancelled;
+
   private OrderLedger(OrderReader.Found found, MoneyJournal journal) {
     this.found = found;
     this.journal = journal;
     orderMillis = found.progress().placed().indexEntry().atMillis();
     wasCompleted =
-        events().stream().anyMatch(event -> event.operation().target() == OrderStatus.COMPLETED);
+        !events(event -> event.operation().target() == OrderStatus.COMPLETED).isEmpty();
   }
 
   public static OrderLedger read(OrderReader.Found found, CommittedState committed)
@@ -144,13 +155,13 @@ public final class OrderLedger {
     balance = new SaleBalance(sold, takenPence + collected);
 
     Map<String, OrderProgress.Event> corrections = new LinkedHashMap<>();
-    events().stream().filter(this::corrects).forEach(event -> corrections.put(idOf(event), event));
+    events(this::corrects).forEach(event -> corrections.put(idOf(event), event));
     Map<String, OrderProgress.Event> undated = new LinkedHashMap<>(corrections);
     journal.items().forEach(item -> undated.remove(item.id()));
     Deque<OrderProgress.Event> waiting = new ArrayDeque<>(undated.values());
     for (int i = 0; i < journal.items().size(); i++) {
       Item item = journal.items().get(i);
-      while (!waiting.isEmpty() && comesBefore(waiting.peek(), item)) {
+      while (!waiting.isEmpty() && comesBefore(waiting.peek(), i)) {
         correct("4" + idOf(waiting.peek()), waiting.poll(), null);
       }
       String place = String.format(Locale.ROOT, "5%04d", i);
@@ -172,7 +183,7 @@ public final class OrderLedger {
     LedgerAmounts before = SaleParts.of(sold.breakdown()).amounts();
     enter("0", Kind.SALE, null, before);
     Map<Integer, Integer> left = new TreeMap<>();
-    for (OrderProgress.Event event : events()) {
+    for (OrderProgress.Event event : events(it -> it.operation() instanceof RemoveOrderItems)) {
       if (event.operation() instanceof RemoveOrderItems shorten && shorten.byOperator() == null) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
         sold = placed.withLeft(left);
@@ -187,14 +198,27 @@ public final class OrderLedger {
     if (event.operation() instanceof RemoveOrderItems shorten) {
       return shorten.byOperator() != null && wasCompleted;
     }
-    return found.exactStatus().isLost() && event.operation().target() == found.exactStatus();
+    // A card is charged once its order is ready, so no lower status has ever ended a sale.
+    OrderStatus target = event.operation().target();
+    return target.isLost()
+        && (target == found.exactStatus() || target.compareTo(OrderStatus.READY) > 0);
   }
 
-  /** An automatic refund follows its cause, whatever two clocks say. */
-  private static boolean comesBefore(OrderProgress.Event undated, Item item) {
-    return item.atMillis() == null
-        || item.isAutomaticRefund()
-        || undated.operation().atMillis() < item.atMillis();
+  /** An event follows the refunds that it may have seen, and an automatic refund follows its cause. */
+  private boolean comesBefore(OrderProgress.Event undated, int index) {
+    Item item = journal.items().get(index);
+    if (item.atMillis() == null) {
+      return true;
+    }
+    List<String> ids = journal.items().stream().map(Item::id).toList();
+    for (OrderProgress.Event event : events(it -> it.operation() instanceof RefundOrder)) {
+      int first = ids.indexOf(((RefundOrder) event.operation()).refundId());
+      boolean isEarlier = CAUSE_FIRST.compare(event, undated) < 0;
+      if (isEarlier ? first >= index : first == index) {
+        return !isEarlier;
+      }
+    }
+    return item.isAutomaticRefund() || undated.operation().atMillis() < item.atMillis();
   }
 
   private void correct(String place, OrderProgress.Event event, Item item) {
@@ -203,10 +227,21 @@ public final class OrderLedger {
       shorten.lines().forEach(it -> correctedQuantities.merge(it.line(), it.quantity(), Math::min));
       balance.correct(sold.withLeft(correctedQuantities));
       enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
+    } else if (item == null && isOverruled(event)) {
+      // Some member may have listed this cancellation, so it stays and is reversed.
+      LedgerAmounts left = cancelled == null ? before : cancelled;
+      enter(place, Kind.CANCELLATION, null, LedgerAmounts.ZERO.minus(left));
+      enter(place + "-reversed", Kind.CANCELLATION, null, left);
     } else {
+      cancelled = cancelled == null ? before : cancelled;
       balance.cancel();
       enter(place, Kind.CANCELLATION, item, balance.amounts().minus(before));
     }
+  }
+
+  /** Whether another event has given the order its status. */
+  private boolean isOverruled(OrderProgress.Event event) {
+    return events(it -> it.operation().target() == found.exactStatus()).indexOf(event) != 0;
   }
 
   private void enterDispute(String place, Item item) {
@@ -287,8 +322,8 @@ public final class OrderLedger {
         : Math.max(orderMillis, item.atMillis());
   }
 
-  private List<OrderProgress.Event> events() {
-    return found.progress().events();
+  private List<OrderProgress.Event> events(Predicate<OrderProgress.Event> isWanted) {
+    return found.progress().events().stream().filter(isWanted).sorted(CAUSE_FIRST).toList();
   }
 
   private static String idOf(OrderProgress.Event event) {

@@ -159,6 +159,8 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
     boolean endsDelivery =
         (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
             && call.level() >= FeatureLevel.SIXTH;
+    boolean isPaidOnline = completes && found.order().isPaidOnline();
+    boolean collects = completes && !isPaidOnline && call.level() >= FeatureLevel.SEVENTH;
     OrderCommand facts =
         new OrderCommand(
             command.orderId,
@@ -170,7 +172,8 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             command.body.readyAtMillis(),
             dueAt(command.kind, found.order(), now),
             endsDelivery ? found.order().courier() : null,
-            (completes && found.order().isPaidOnline()) ? true : null);
+            isPaidOnline ? true : null,
+            collects ? Long.valueOf(found.order().toCollectPence()) : null);
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
     return send(call, command.kind.word(), command.body.body(), facts, isCorrection ? found.order() : null)
         .thenCompose(

@@ -1,5 +1,6 @@
 package grapevine.simulator;
 
+import grapevine.ordering.BusinessDay;
 import grapevine.protocol.MemberId;
 import grapevine.simulator.check.OrderIndexChecker;
 import grapevine.simulator.check.Probe;
@@ -22,7 +23,7 @@ import java.util.function.Function;
  * Simulates one seed in which customers pay online. The cluster has the same faults and checks as
  * in a {@link Simulation}, plus faults of the payment provider and the clocks. After the faults
  * end, every order and every outbox action must finish within a time limit. At the end of the
- * simulation, all charges and refunds must be correct.
+ * simulation, all charges, refunds and ledger entries must be correct.
  */
 final class PaymentSimulation {
   /** The provider and the clocks stay bad for so much longer than the cluster. */
@@ -34,6 +35,9 @@ final class PaymentSimulation {
    */
   private static final long REST_MICROS = 60 * VirtualTimeScheduler.SECOND;
 
+  /** On the timeline. The first business day ends while its orders are under way. */
+  private static final long FIRST_DAY_MILLIS = 4_000;
+
   private PaymentSimulation() {}
 
   /**
@@ -44,7 +48,10 @@ final class PaymentSimulation {
     EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
     // Payments need the newest feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);
-    WallClock clock = new WallClock(random.fork("clock").pick(List.of(20, 50, 100)));
+    int speed = random.fork("clock").pick(List.of(20, 50, 100));
+    WallClock clock = new WallClock(speed);
+    long dayEndMillis = BusinessDay.at(clock.nowMillis()).endMillis();
+    clock.jump(dayEndMillis - speed * FIRST_DAY_MILLIS - clock.nowMillis());
     SideEffectDurabilityChecker reasons = new SideEffectDurabilityChecker(clock::latestMillis);
     List<Probe> probes = List.of(reasons, new OrderIndexChecker((before, after) -> {}));
     try (FaultyWorld cluster = FaultyWorld.of(random, kinds, probes, newDisk, trace)) {

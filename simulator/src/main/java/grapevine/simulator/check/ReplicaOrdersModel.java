@@ -5,6 +5,7 @@ import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.AssignDriver;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
@@ -87,6 +88,7 @@ final class ReplicaOrdersModel {
         || operation instanceof RemoveOrderItems
         || operation instanceof PayAtDoor
         || operation instanceof RefundOrder
+        || operation instanceof CorrectSale
         || operation instanceof AssignDriver
         || operation instanceof AdjustReservation
         || operation instanceof ClaimDelivery
@@ -117,6 +119,8 @@ final class ReplicaOrdersModel {
     } else if (operation instanceof ReleaseDelivery release) {
       claims.remove(release.orderId());
       scan(release.orderId());
+    } else if (operation instanceof CorrectSale correction) {
+      execute(record, correction.event());
     } else {
       execute(record, operation);
     }

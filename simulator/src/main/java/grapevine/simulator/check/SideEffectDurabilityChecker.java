@@ -4,6 +4,7 @@ import grapevine.common.Json;
 import grapevine.ordering.Operation;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderStatus;
@@ -16,6 +17,7 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaStateReport;
+import grapevine.protocol.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,7 +38,7 @@ public final class SideEffectDurabilityChecker implements Probe {
 
   /** These events follow from the order's own record, or from forced updates. */
   private static final Set<String> WITHOUT_RECORD =
-      Set.of("PLACED", "RESUMED", "REFUND", "REFUND_FAILED", "PAYMENT_RELEASED");
+      Set.of("PLACED", "RESUMED", "REFUND", "REFUNDED", "REFUND_FAILED", "PAYMENT_RELEASED");
 
   private final AcknowledgedDurabilityChecker disks = new AcknowledgedDurabilityChecker();
   private final LongSupplier latestMillis;
@@ -44,7 +46,10 @@ public final class SideEffectDurabilityChecker implements Probe {
   // By order id.
   private final Map<String, List<Reason>> reasons = new LinkedHashMap<>();
 
-  private record Reason(CallId callId, Operation operation) {}
+  /**
+   * @param isDecided whether it is a forced update, which a majority has
+   */
+  private record Reason(CallId callId, Operation operation, boolean isDecided) {}
 
   /**
    * @param latestMillis the latest time that any clock has shown
@@ -103,10 +108,16 @@ public final class SideEffectDurabilityChecker implements Probe {
   public void appended(MemberId replica, LogRecord record) {
     disks.appended(replica, record);
     if (known.add(record.callId())) {
-      Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
-      reasons
-          .computeIfAbsent(operation.orderId(), any -> new ArrayList<>())
-          .add(new Reason(record.callId(), operation));
+      add(record, Json.readOwn(record.update().operation().bytes(), Operation.class), false);
+    }
+  }
+
+  @Override
+  public void decided(MemberId replica, LogRecord record, Value.Decision decision) {
+    if (known.add(record.callId())
+        && Json.readOwn(record.update().operation().bytes(), Operation.class)
+            instanceof CorrectSale correction) {
+      add(record, correction.event(), true);
     }
   }
 
@@ -120,14 +131,20 @@ public final class SideEffectDurabilityChecker implements Probe {
     disks.crashed(replica);
   }
 
+  private void add(LogRecord record, Operation operation, boolean isDecided) {
+    reasons
+        .computeIfAbsent(operation.orderId(), any -> new ArrayList<>())
+        .add(new Reason(record.callId(), operation, isDecided));
+  }
+
   private boolean isSafe(PaymentProviderCall call, Predicate<Operation> isReason) {
     return isSafe(call.checkout().orderId(), isReason);
   }
 
   private boolean isSafe(String orderId, Predicate<Operation> isReason) {
     return reasons.getOrDefault(orderId, List.of()).stream()
-        .anyMatch(
-            reason -> isReason.test(reason.operation) && disks.holders(reason.callId).size() >= 2);
+        .filter(reason -> isReason.test(reason.operation))
+        .anyMatch(reason -> reason.isDecided || disks.holders(reason.callId).size() >= 2);
   }
 
   private boolean mayBeLate(PaymentProviderCall call) {

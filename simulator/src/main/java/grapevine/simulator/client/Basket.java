@@ -47,11 +47,12 @@ public record Basket(
     return order(orderId, customer, hash, atMillis, extras, null, null);
   }
 
-  /** An order that is to be paid online, to the cluster's own account. */
+  /** An order of two lines that is to be paid online, to the cluster's own account. */
   PlaceOrder online(
       String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced) {
-    // Only the first dish has a rate, so that the breakdown has a taxed and an untaxed part.
-    Map<String, TaxRate> rates = Map.of(lines.get(0).itemId(), TaxRate.ofPercent(20));
+    // With two rates, a refund by amount has to be shared, and each share's tax rounded.
+    Map<String, TaxRate> rates =
+        Map.of(lines.get(0).itemId(), TaxRate.ofPercent(20), lines.get(1).itemId(), TaxRate.ofPercent(5));
     Vat vat = new Vat("GB123456789", restaurantName, "1 Elvet Bridge", null, rates);
     OrderBillingTerms billing =
         new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", vat);

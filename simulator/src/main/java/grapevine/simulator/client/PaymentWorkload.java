@@ -20,10 +20,12 @@ import grapevine.ordering.payments.Refund;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListRange;
+import grapevine.ordering.takings.LedgerEntry;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.PaymentProviderCall;
 import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.LedgerChecker;
 import grapevine.simulator.history.MoneyChecker;
 import grapevine.simulator.history.ObservedPurchase;
 import grapevine.simulator.world.SeededRandom;
@@ -42,10 +44,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Generates online payments and refunds, to test invariants 34 and 35. Customers pay online, two
- * cooks work, and an owner issues refunds, while the real outboxes call a {@link
+ * Generates online payments and refunds, to test invariants 34, 35 and 38. Customers pay online, two
+ * cooks work, an owner issues refunds, and a {@link Bookkeeper} cashes up, while the real outboxes call a {@link
  * SimulatedPaymentProvider}. At the end, the cooks finish every order, and the clock is
- * fast-forwarded until no work is left. {@link MoneyChecker} checks each order.
+ * fast-forwarded until no work is left. {@link MoneyChecker} and {@link LedgerChecker} check each order.
  */
 public final class PaymentWorkload extends Workload {
   static final String RESTAURANT = "pie-shop";
@@ -65,6 +67,8 @@ public final class PaymentWorkload extends Workload {
   private final WebhookSubscriber subscriber = new WebhookSubscriber(this);
   private final CustomerInboxes inboxes = new CustomerInboxes(this);
   private final Set<ObservedPurchase> cooked = new LinkedHashSet<>();
+  private final LedgerChecker ledger = new LedgerChecker();
+  private final Bookkeeper bookkeeper;
   private int clients;
   private boolean isClosed;
 
@@ -100,6 +104,7 @@ public final class PaymentWorkload extends Workload {
     super(world, random, isOneDiskEnough);
     this.clock = clock;
     this.provider = provider;
+    this.bookkeeper = new Bookkeeper(this, ledger);
     this.outboxes =
         new SimulatedOutboxJobs(
             world, clock, provider, this::performers, calls, tries, this::reached);
@@ -174,6 +179,7 @@ public final class PaymentWorkload extends Workload {
 
   @Override
   public void inspect() {
+    Map<ObservedPurchase, OrderQuery.FoundOrder> finished = new LinkedHashMap<>();
     for (PayingCustomer customer : customers.values()) {
       ObservedPurchase purchase = customer.purchase();
       for (String page : customer.pages()) {
@@ -185,6 +191,7 @@ public final class PaymentWorkload extends Workload {
       if (finalAnswer(new OrderQuery.GetOrder(purchase.orderId(), purchase.customerId()))
           instanceof OrderQuery.FoundOrder found) {
         checker(purchase).checkAtRest(found.order(), found.exactStatus());
+        finished.put(purchase, found);
         countEnding(purchase, found);
         if (customer.isAnnounced()) {
           subscriber.requireHeard(found.order());
@@ -195,6 +202,10 @@ public final class PaymentWorkload extends Workload {
             "paid-without-food", purchase.orderId() + " has a page, and is lost");
       }
     }
+    List<LedgerEntry> entries = bookkeeper.inspect();
+    finished.forEach(
+        (purchase, found) ->
+            ledger.checkOrder(entries, found.order(), found.exactStatus(), checker(purchase)));
   }
 
   @Override
@@ -255,17 +266,19 @@ public final class PaymentWorkload extends Workload {
   }
 
   /**
-   * @param paidOnline as in {@link OrderCommand}
+   * @param handed null unless the move completes the order
    */
   void move(
       SequentialClient who,
       ObservedPurchase purchase,
       OrderTransition move,
-      Boolean paidOnline,
+      ObservedPurchase.HandedOver handed,
       Runnable then) {
     if (move == OrderTransition.KITCHEN_IS_DONE) {
       cooked.add(purchase);
     }
+    boolean isPaidOnline = handed != null && handed.isPaidOnline();
+    Long collectedPence = handed == null || isPaidOnline ? null : Long.valueOf(handed.collectedPence());
     who.update(
         new Request(
             DerivedIds.callId(who.name, move + " " + purchase.orderId()),
@@ -280,7 +293,8 @@ public final class PaymentWorkload extends Workload {
                     null,
                     null,
                     null,
-                    paidOnline)),
+                    isPaidOnline ? true : null,
+                    collectedPence)),
         isDone -> then.run());
   }
 
@@ -300,6 +314,12 @@ public final class PaymentWorkload extends Workload {
         result -> whenDone.accept(result.isPresent()));
   }
 
+  /** The provider repeats an event until the cluster has it. */
+  void deliverAtLast(String orderId) {
+    String event = "event " + clients++;
+    later(20 * WEBHOOK_MICROS, () -> deliver(orderId, event, true));
+  }
+
   private void work() {
     outboxes.begin();
     changeTheWeather();
@@ -309,13 +329,14 @@ public final class PaymentWorkload extends Workload {
 
   /** A replica manager that has not heard of the feature level shows no order's payment. */
   private void waitForLevel() {
-    if (world.isKnownToAll(FeatureLevel.SIXTH)) {
+    if (world.isKnownToAll(FeatureLevel.SEVENTH)) {
       // Each event is one more action, which costs time.
       if (random.chance(0.3)) {
         subscriber.register();
         inboxes.switchMailOn();
       }
       letCustomerIn();
+      bookkeeper.work();
     } else if (!isOver) {
       world.after(WEBHOOK_MICROS, this::waitForLevel);
     }
@@ -444,7 +465,7 @@ public final class PaymentWorkload extends Workload {
     }
   }
 
-  private void reachedIf(boolean isReached, CoverageMark mark) {
+  void reachedIf(boolean isReached, CoverageMark mark) {
     if (isReached) {
       reached(mark);
     }

@@ -3,10 +3,14 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
@@ -17,6 +21,9 @@ import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.RefundedLine;
+import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.RefundableLine;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.history.ObservedPurchase;
@@ -26,7 +33,7 @@ import java.util.List;
 
 /**
  * The restaurant owner in a {@link PaymentWorkload}, who is also the cluster's operator. The owner
- * issues refunds, sometimes from two screens concurrently or in the payment provider's dashboard.
+ * issues refunds by amount and by line, sometimes from two screens concurrently or in the payment provider's dashboard.
  * The owner also repays failed refunds and corrects orders.
  */
 final class RefundingOwner {
@@ -90,12 +97,41 @@ final class RefundingOwner {
   }
 
   private void refund(ObservedPurchase purchase, Order seen) {
-    Hash128 hash = DerivedIds.callId(owner.name, "refund " + refunds++);
-    String id = DerivedIds.orderId(hash);
+    if (random.chance(0.25)) {
+      workload
+          .beside(owner)
+          .check(
+              new LedgerQuery.GetCreditNotes(seen.id(), OPERATOR),
+              answer -> {
+                if (answer instanceof LedgerQuery.FoundCreditNotes found) {
+                  refundLine(purchase, seen, found.refundable());
+                }
+              },
+              () -> {});
+      return;
+    }
     long pence =
         random.chance(0.2)
             ? seen.refundablePence()
             : Math.min(seen.refundablePence(), random.between(1, 4) * 50L);
+    refund(purchase, seen, pence, null);
+  }
+
+  private void refundLine(ObservedPurchase purchase, Order seen, LedgerQuery.Refundable left) {
+    if (left.overpaidPence() > 0 || left.lines().isEmpty()) {
+      return;
+    }
+    RefundableLine line = random.pick(left.lines());
+    List<RefundedLine> one = List.of(new RefundedLine(line.line(), 1));
+    refund(purchase, seen, line.priceOf(1), new RefundOrder.ByLine(one, left.journalItems()));
+  }
+
+  /**
+   * @param byLine null for a refund by amount
+   */
+  private void refund(ObservedPurchase purchase, Order seen, long pence, RefundOrder.ByLine byLine) {
+    Hash128 hash = DerivedIds.callId(owner.name, "refund " + refunds++);
+    String id = DerivedIds.orderId(hash);
     Request request =
         new Request(
             hash,
@@ -108,20 +144,23 @@ final class RefundingOwner {
                     seen.collectedPence(),
                     ActorRole.RESTAURANT,
                     "Cold",
-                    workload.nowMillis()));
+                    workload.nowMillis(),
+                    byLine));
     purchase.askedForRefund(id, pence);
     // A double click sends the same key twice.
     for (int clicks = random.chance(0.2) ? 2 : 1; clicks > 0; clicks--) {
       workload
           .beside(owner)
-          .force(request, result -> result.ifPresent(known -> answered(purchase, id, known)));
+          .force(request, result -> result.ifPresent(known -> answered(purchase, id, byLine != null, known)));
     }
   }
 
-  private void answered(ObservedPurchase purchase, String id, ForcedResult result) {
+  private void answered(ObservedPurchase purchase, String id, boolean isByLine, ForcedResult result) {
     boolean isGranted = result instanceof ForcedResult.Done;
     purchase.refundAnswered(id, isGranted);
-    workload.reached(isGranted ? CoverageMark.REFUND_GRANTED : CoverageMark.REFUND_TOO_LARGE);
+    workload.reachedIf(isGranted, CoverageMark.REFUND_GRANTED);
+    workload.reachedIf(isGranted && isByLine, CoverageMark.REFUNDED_BY_LINE);
+    workload.reachedIf(result instanceof ForcedResult.RefundTooLarge, CoverageMark.REFUND_TOO_LARGE);
   }
 
   private void repay(ObservedPurchase purchase, String refundId) {
@@ -130,23 +169,26 @@ final class RefundingOwner {
     workload
         .beside(owner)
         .force(
-            new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId, null)),
+            new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId, workload.nowMillis())),
             result -> {});
   }
 
   private void correct(ObservedPurchase purchase) {
     List<RemoveOrderItems.RemainingQuantity> left =
         List.of(new RemoveOrderItems.RemainingQuantity(0, 1));
+    String id = purchase.orderId();
+    long now = workload.nowMillis();
+    boolean cancels = random.chance(0.2);
+    Operation event =
+        cancels
+            ? new OrderCommand(id, null, ActorRole.OPERATOR, OrderCommandKind.CANCEL, "Fraud", now)
+            : new RemoveOrderItems(id, left, "A pie was missing", now, true);
+    Hash128 hash = DerivedIds.callId(owner.name, (cancels ? "undo " : "correct ") + id);
     workload
         .beside(owner)
-        .update(
-            new Request(
-                DerivedIds.callId(owner.name, "correct " + purchase.orderId()),
-                at ->
-                    new RemoveOrderItems(
-                        purchase.orderId(), left, "A pie was missing", workload.nowMillis(), true)),
-            () -> workload.reached(CoverageMark.ORDER_CORRECTED),
-            () -> {});
+        .force(
+            new Request(hash, at -> new CorrectSale(hash.hex(), PaymentWorkload.RESTAURANT, event)),
+            result -> workload.reachedIf(result.isPresent(), CoverageMark.ORDER_CORRECTED));
   }
 
   private void refundInDashboard(ObservedPurchase purchase) {
@@ -154,6 +196,7 @@ final class RefundingOwner {
     for (ProviderStatus page : provider.statementsOf(purchase.orderId())) {
       if (provider.refundAtProvider(page.checkoutId(), 30)) {
         workload.reached(CoverageMark.REFUNDED_IN_DASHBOARD);
+        workload.deliverAtLast(purchase.orderId());
       }
     }
   }

@@ -98,11 +98,10 @@ final class SimulatedKitchenTablet {
 
   private void move(Order seen, OrderTransition move) {
     ObservedPurchase purchase = workload.purchase(seen.id());
-    boolean isPaidOnline =
-        move == OrderTransition.CUSTOMER_COLLECTS && purchase.handOver(seen).isPaidOnline();
-    Boolean paidOnline = isPaidOnline ? true : null;
+    ObservedPurchase.HandedOver handed =
+        move == OrderTransition.CUSTOMER_COLLECTS ? purchase.handOver(seen) : null;
     busy.add(seen.id());
-    send(hand -> workload.move(hand, purchase, move, paidOnline, () -> busy.remove(seen.id())));
+    send(hand -> workload.move(hand, purchase, move, handed, () -> busy.remove(seen.id())));
   }
 
   private void shorten(Order seen) {

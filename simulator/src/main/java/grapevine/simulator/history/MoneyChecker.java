@@ -157,7 +157,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return made().filter(MoneyChecker::isAutomatic).mapToLong(Refunded::pence).sum();
   }
 
-  private Stream<Refunded> made() {
+  Stream<Refunded> made() {
     return pages.stream().flatMap(page -> page.refunds().stream());
   }
 
@@ -174,7 +174,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return made.id().startsWith("auto-");
   }
 
-  private static boolean isByDashboard(Refunded made) {
+  static boolean isByDashboard(Refunded made) {
     return made.id().startsWith("re_");
   }
 

@@ -1,0 +1,252 @@
+package grapevine.simulator.history;
+
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PriceBreakdown;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Refunded;
+import grapevine.ordering.takings.CashUp;
+import grapevine.ordering.takings.LedgerAmounts;
+import grapevine.ordering.takings.LedgerEntry;
+import grapevine.ordering.takings.LedgerEntry.Kind;
+import grapevine.ordering.takings.LedgerReport;
+import grapevine.simulator.check.InvariantViolated;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Checks one restaurant's ledger (invariant 38) against the payment provider's ledger and against
+ * what people have done. The checker has its own arithmetic: it posts all amounts to named accounts,
+ * as a bookkeeper would.
+ */
+public final class LedgerChecker {
+  private static final String UNBALANCED = "entry-unbalanced";
+  private static final String EDITED = "entry-edited";
+  private static final String WRONG_TAX = "wrong-tax";
+  private static final String WRONG_SALE = "wrong-sale";
+  private static final String WRONG_MONEY = "wrong-money";
+  private static final String DAY_CHANGED = "cashed-up-day-changed";
+  private static final String PENNY_LOST = "penny-lost";
+
+  private static final String GROSS = "gross";
+  private static final String TAX = "tax";
+  private static final String PAID = "paid";
+  private static final String ONLINE = "ONLINE";
+
+  // By the count of the till, which differs for each.
+  private final Map<Long, CashUp> cashUps = new TreeMap<>();
+  // The count of the till that stands, by day.
+  private final Map<String, Long> counts = new TreeMap<>();
+  // The money that an order's entry has moved, by the entry's id.
+  private final Map<String, Long> moved = new TreeMap<>();
+  private final Set<Long> handIns = new TreeSet<>();
+  private final Set<Long> promisedHandIns = new TreeSet<>();
+
+  public void askedToCashUp(CashUp cashUp) {
+    cashUps.put(cashUp.countedCashPence(), cashUp);
+  }
+
+  /** A response has said that the cash-up with this count stands. */
+  public void cashedUp(String day, long countedPence) {
+    long first = counts.computeIfAbsent(day, unknown -> countedPence);
+    require(first == countedPence, DAY_CHANGED, day, "was cashed up twice");
+  }
+
+  /**
+   * @param pence differs for each hand-in
+   * @param isPromised whether the hand-in can no longer be lost
+   */
+  public void handedIn(long pence, boolean isPromised) {
+    (isPromised ? promisedHandIns : handIns).add(pence);
+  }
+
+  /** Holds at all times. */
+  public void checkDay(LedgerReport.Day day) {
+    requireBalance(day, day.totals());
+    if (day.countedCashPence() != null) {
+      cashedUp(day.day(), day.countedCashPence());
+      CashUp cashUp = cashUps.get(day.countedCashPence());
+      Stream<LedgerAmounts> arrived = cashUp.adjustments().stream().map(CashUp.Adjustment::amounts);
+      Map<String, Long> kept = post(Stream.concat(Stream.of(cashUp.amounts()), arrived));
+      require(kept.equals(post(Stream.of(day.totals()))), DAY_CHANGED, day, "had " + kept);
+    }
+  }
+
+  /** Holds at all times. A late merge can change what an entry has sold, but not its money. */
+  public void checkEntry(LedgerEntry entry) {
+    requireBalance(entry, entry.amounts());
+    long pence = paidPence(entry.amounts());
+    if (entry.orderId() != null && pence != 0) {
+      long first = moved.computeIfAbsent(entry.id(), unknown -> pence);
+      require(first == pence, EDITED, entry, "had moved " + first + "p");
+    }
+  }
+
+  /** The cluster is at rest, and these are all entries and all days. */
+  public void checkAtRest(List<LedgerEntry> entries, List<LedgerReport.Day> days) {
+    Set<String> ids = new TreeSet<>();
+    for (LedgerEntry entry : entries) {
+      checkEntry(entry);
+      require(ids.add(entry.id()), EDITED, entry, "is listed twice");
+    }
+    require(ids.containsAll(moved.keySet()), EDITED, ids, "lack one of " + moved);
+
+    Set<String> unreported = new TreeSet<>(counts.keySet());
+    entries.forEach(entry -> unreported.add(entry.day()));
+    for (LedgerReport.Day day : days) {
+      checkDay(day);
+      unreported.remove(day.day());
+      boolean isCashedUp = day.countedCashPence() != null;
+      require(isCashedUp == counts.containsKey(day.day()), DAY_CHANGED, day, "is open again");
+      Map<String, Long> sum = post(entries, entry -> entry.day().equals(day.day()));
+      require(sum.equals(post(Stream.of(day.totals()))), PENNY_LOST, day, "has entries of " + sum);
+    }
+    require(unreported.isEmpty(), PENNY_LOST, unreported, "have no takings");
+    for (String day : counts.keySet()) {
+      Map<String, Long> rest = post(entries, entry -> day.equals(entry.adjustedDay()));
+      require(rest.isEmpty(), PENNY_LOST, day, "has adjustments that leave " + rest);
+    }
+    checkHandIns(entries);
+  }
+
+  /**
+   * The order is finished, and the cluster has heard all that the provider has to say.
+   *
+   * @param entries those of all orders
+   */
+  public void checkOrder(
+      List<LedgerEntry> entries, Order order, OrderStatus status, MoneyChecker money) {
+    Predicate<LedgerEntry> isOwn = entry -> order.id().equals(entry.orderId());
+    Map<String, Long> left = post(entries, isOwn);
+    Map<String, Long> paid = post(entries, isOwn.and(entry -> entry.kind() == Kind.PAYMENT));
+    String what = order.id() + " with " + left;
+
+    long takenPence = money.pages().stream().mapToLong(ProviderStatus::takenPence).sum();
+    long balancePence = takenPence - refundedPence(money, any -> true);
+    require(of(left, ONLINE) == balancePence, WRONG_MONEY, what, "differs from " + money.pages());
+    boolean wasCompleted =
+        order.events().stream().anyMatch(it -> it.status().equals(OrderStatus.COMPLETED.name()));
+    long atDoorPence =
+        wasCompleted ? money.purchase().handedOver().orElseThrow().collectedPence() : 0;
+    require(
+        of(paid, PAID) == takenPence + atDoorPence,
+        WRONG_MONEY,
+        what,
+        "was paid " + takenPence + "p online and " + atDoorPence + "p at the door, not " + paid);
+
+    // Nothing stops a refund in the provider's dashboard while the restaurant owes a failed one.
+    long keptPence = of(left, PAID) - order.owedPence();
+    long inDashboardPence = refundedPence(money, MoneyChecker::isByDashboard);
+    require(keptPence + inDashboardPence >= 0, WRONG_MONEY, what, "has refunded too much");
+
+    long automaticPence =
+        order.payment().refunds().stream()
+            .filter(OrderPayment.Refunded::automatic)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    boolean wasPaidInFull = of(paid, PAID) - automaticPence >= order.totalPence();
+    if (status.isLost() || (wasPaidInFull && keptPence <= 0)) {
+      require(of(left, GROSS) == 0 && of(left, TAX) == 0, WRONG_SALE, what, "is still sold");
+    } else {
+      checkSale(left, order, what);
+    }
+  }
+
+  /** No rate has more than the order, and each has exactly the tax that its gross includes. */
+  private static void checkSale(Map<String, Long> left, Order order, String what) {
+    long restPence = of(left, GROSS);
+    long refundedPence =
+        order.payment().refunds().stream().mapToLong(OrderPayment.Refunded::pence).sum();
+    require(restPence >= order.totalPence() - refundedPence, WRONG_SALE, what, "has sold too little");
+    for (PriceBreakdown.RateTotal whole : order.breakdown().byRate()) {
+      long grossPence = of(left, GROSS + whole.rate());
+      require(0 <= grossPence && grossPence <= whole.grossPence(), WRONG_SALE, what, "exceeds " + whole);
+      long rate = whole.rate().basisPoints();
+      long taxPence = (2 * grossPence * rate + 10_000 + rate) / (2 * (10_000 + rate));
+      require(of(left, TAX + whole.rate()) == taxPence, WRONG_TAX, what, "owes " + taxPence + "p at " + whole.rate());
+      restPence -= grossPence;
+    }
+    require(restPence == 0, WRONG_SALE, what, "has sold something without its rate");
+  }
+
+  private void checkHandIns(List<LedgerEntry> entries) {
+    List<Long> inTill = new ArrayList<>();
+    for (LedgerEntry entry : entries) {
+      if (entry.kind() == Kind.CASH_HANDED_IN) {
+        require(post(Stream.of(entry.amounts())).isEmpty(), UNBALANCED, entry, "makes money");
+        entry.amounts().payments().stream()
+            .filter(paid -> paid.driverId() == null)
+            .forEach(paid -> inTill.add(paid.pence()));
+      }
+    }
+    require(
+        inTill.containsAll(promisedHandIns)
+            && handIns.containsAll(inTill)
+            && new TreeSet<>(inTill).size() == inTill.size(),
+        WRONG_MONEY,
+        inTill,
+        "are in the till, but the driver has handed in " + promisedHandIns);
+  }
+
+  private static void requireBalance(Object what, LedgerAmounts amounts) {
+    long soldPence = amounts.unratedPence() + amounts.tipPence();
+    long taxPence = 0;
+    for (LedgerAmounts.Rate rate : amounts.rates()) {
+      soldPence += rate.netPence() + rate.taxPence();
+      taxPence += rate.taxPence();
+    }
+    require(
+        soldPence == amounts.grossPence()
+            && soldPence == paidPence(amounts) + amounts.outstandingPence()
+            && taxPence == amounts.taxPence(),
+        UNBALANCED,
+        what,
+        "does not add up");
+  }
+
+  private static long paidPence(LedgerAmounts amounts) {
+    return amounts.payments().stream().mapToLong(LedgerAmounts.Paid::pence).sum();
+  }
+
+  private static long refundedPence(MoneyChecker money, Predicate<Refunded> which) {
+    return money.made().filter(which.and(Refunded::movesMoney)).mapToLong(Refunded::pence).sum();
+  }
+
+  private static Map<String, Long> post(List<LedgerEntry> entries, Predicate<LedgerEntry> which) {
+    return post(entries.stream().filter(which).map(LedgerEntry::amounts));
+  }
+
+  /** The balances of the accounts, without those that are zero. */
+  private static Map<String, Long> post(Stream<LedgerAmounts> all) {
+    Map<String, Long> accounts = new TreeMap<>();
+    for (LedgerAmounts amounts : all.toList()) {
+      accounts.merge(GROSS, amounts.grossPence(), Long::sum);
+      accounts.merge(TAX, amounts.taxPence(), Long::sum);
+      accounts.merge(PAID, paidPence(amounts), Long::sum);
+      for (LedgerAmounts.Rate rate : amounts.rates()) {
+        accounts.merge(GROSS + rate.rate(), rate.grossPence(), Long::sum);
+        accounts.merge(TAX + rate.rate(), rate.taxPence(), Long::sum);
+      }
+      amounts.payments().forEach(paid -> accounts.merge(paid.way().name(), paid.pence(), Long::sum));
+    }
+    accounts.values().removeIf(pence -> pence == 0);
+    return accounts;
+  }
+
+  private static long of(Map<String, Long> accounts, String name) {
+    return accounts.getOrDefault(name, 0L);
+  }
+
+  private static void require(boolean isRight, String promise, Object what, String otherwise) {
+    if (!isRight) {
+      throw new InvariantViolated(promise, what + " " + otherwise);
+    }
+  }
+}

@@ -377,16 +377,14 @@ paths:
       tags: [kitchen]
       summary: Export up to 31 days of orders as a CSV file (owner, managers, operators)
       description: >-
-        The export contains all orders of the chosen days, up to 20,000. The completed orders in the export add up to the takings.
+        The export contains all orders of the chosen days, up to 20,000, as they are now. Its completed orders add up to the takings, unless an
+        operator has corrected an order on a later day. The VAT columns describe each order's total before refunds, whatever its
+        status, and `VAT (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
       responses:
-        '200':
-          description: The file.
-          headers: {Content-Disposition: {schema: {type: string}}, Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
-            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
-          content: {text/csv: {schema: {type: string}}}
+        '200': {$ref: '#/components/responses/CsvFile'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -625,6 +623,115 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/LedgerEntries'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/takings/export':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: exportTakings
+      tags: [kitchen]
+      summary: Export gross, net and VAT by day and rate for up to 366 days (owner, managers, operators)
+      description: >-
+        The columns are `Day`, `Currency`, `Part`, `VAT rate` (in percent), `Gross`, `Net`, `VAT`, `Payment method` and `Paid`. `Part` is RATED for
+        the sales at one rate, UNRATED for sales with no stated rate (their `Net` and `VAT` are empty), TIP, PAYMENT for the money that came in by
+        one method, or NOTHING if all amounts are zero. Each amount is in one row, and is negative if it was taken back, so every column can be
+        added up. The sum of `Gross` less the sum of `Paid` is outstanding. Later releases add columns only at the end.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
+      responses:
+        '200': {$ref: '#/components/responses/CsvFile'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/ledger/export':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: exportLedgerEntries
+      tags: [kitchen]
+      summary: Export up to 50,000 ledger entries of up to 366 days (owner, managers, operators)
+      description: >-
+        Each entry has one row for each of its parts, with the columns of `exportTakings`. The other columns are `Time (London)`, `Kind`, `Order`,
+        `Driver` and `Driver id` (who holds a payment), `Adjusted day`, `Entry id`, `Order id` and `Refund id`. The rows add up to `ledger` of the
+        takings. Later releases add columns only at the end.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
+      responses:
+        '200': {$ref: '#/components/responses/CsvFile'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/takings/xero':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: exportXeroInvoices
+      tags: [kitchen]
+      summary: Export up to 366 days as sales invoices for Xero (owner, managers, operators)
+      description: >-
+        The file was written from the published format, and has not been tried in Xero. Each day is one invoice with a line for each rate, and its
+        date is DD/MM/YYYY. Import the amounts as tax inclusive. Xero may compute the tax again from a day's total, which can differ by pennies
+        from the sum of the receipts. A day with a negative total has negative amounts, which Xero should import as a credit note. Tips have the
+        tax rate "No VAT". The file has no payments. A day can change until it is cashed up. The request is refused with 400 if it lacks a
+        parameter that the days need, or if the file would have more than 500 rows; the message then names the day at which to split the period.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'},
+        {name: salesAccount, in: query, schema: {type: string, maxLength: 400, default: '200'}, description: 'The account code for sales. The default is that of Xero''s own chart'},
+        {name: tipsAccount, in: query, schema: {type: string, maxLength: 400}, description: 'The account code for tips. Required if there are tips', example: '825'},
+        {name: taxRate, in: query, schema: {type: array, items: {type: string, maxLength: 400}}, example: ['13.5=Reduced rate'],
+          description: 'A rate and its name in Xero. Required for each rate in the takings except 20, 5 and 0, which have Xero''s British names'},
+        {name: unratedTaxRate, in: query, schema: {type: string, maxLength: 400}, description: 'The name of the tax rate for sales with no stated rate. Required if there are any', example: 'No VAT'},
+        {name: contact, in: query, schema: {type: string, maxLength: 400, default: 'Daily takings'}, description: 'The customer of the invoices'},
+        {$ref: '#/components/parameters/NumberPrefix'}]
+      responses:
+        '200': {$ref: '#/components/responses/CsvFile'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/takings/quickbooks':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: exportQuickBooksJournals
+      tags: [kitchen]
+      summary: Export up to 366 days as journal entries for QuickBooks Online (owner, managers, operators)
+      description: >-
+        The file was written from the published format, and has not been tried in QuickBooks. Each day is one journal entry that balances, and its
+        date is DD/MM/YYYY. The lines have no VAT codes, so do not rely on the VAT return of QuickBooks to include them. Sales with no stated rate
+        go to the sales account in full, and Stripe's fees and payouts are not included. A day can change until it is cashed up. An account is
+        named as in your chart, a sub-account as `Parent:Child`, and is required if the days have an amount for it. The request is refused with 400
+        if it lacks such an account, or if the file would have more than 1,000 rows; the message then names the day at which to split the period.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'},
+        {name: salesAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Sales without VAT', example: 'Sales'},
+        {name: vatAccount, in: query, schema: {type: string, maxLength: 400}, description: 'The VAT in the sales', example: 'VAT collected'},
+        {name: tipsAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Tips', example: 'Tips owed'},
+        {name: cashAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Cash in the till or with drivers', example: 'Cash'},
+        {name: cardAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Cards at the door', example: 'Card terminal'},
+        {name: doorAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Payments at the door with no stated method', example: 'Cash'},
+        {name: onlineAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Online payments', example: 'Stripe'},
+        {name: outstandingAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Money that is disputed, unpaid or owed to customers. Not accounts receivable', example: 'Suspense'},
+        {$ref: '#/components/parameters/NumberPrefix'}]
+      responses:
+        '200': {$ref: '#/components/responses/CsvFile'}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -5119,6 +5226,8 @@ components:
     FromDay: {name: from, in: query, schema: {type: string, format: date},
       description: The first day of the period. The default is today. A business day ends at 04:00 London time}
     ToDay: {name: to, in: query, schema: {type: string, format: date}, description: The last day of the period. The default is the first day}
+    NumberPrefix: {name: prefix, in: query, schema: {type: string, maxLength: 13, default: GV-},
+      description: 'The start of each day''s number, as in GV-20270111. Restaurants that share their books need different prefixes'}
     Mine: {name: mine, in: query, description: Lists only your own deliveries. Cannot be combined with restaurantId., schema: {type: boolean, default: false},
       examples: {offers: {value: false, x-roles: [approved-courier]}, own: {value: true, x-roles: [COURIER]}}}
     OfRestaurant: {name: restaurantId, in: query, schema: {type: string, maxLength: 100}}
@@ -5160,6 +5269,11 @@ components:
     VaryAccept: {required: true, schema: {enum: [Accept, Accept-Encoding]}}
     Challenge: {required: true, schema: {const: Bearer}}
   responses:
+    CsvFile:
+      description: The file.
+      headers: {Content-Disposition: {schema: {type: string}}, Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {text/csv: {schema: {type: string}}}
     Order:
       description: The order.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},

@@ -80,6 +80,26 @@ class KitchenCommandsTest extends ClientTestBase {
     assertThat(file).hasContent("Number,Name");
   }
 
+  @Test
+  void only_the_file_for_an_accounting_program_gets_the_accounts() throws Exception {
+    String ledger = folder.resolve("ledger.csv").toString();
+    String xero = folder.resolve("xero.csv").toString();
+    client.respond("*ContactName");
+    client.respond("Day");
+    client.respond("{\"from\":\"2026-12-01\",\"to\":\"2026-12-01\",\"services\":[],\"dishes\":[]}");
+
+    int code =
+        client.runFirst(
+            "takings", "r-1", "--ledger", ledger, "--xero", xero, "--with", "taxRate=9=Low", "--with", "taxRate=23=High");
+
+    assertThat(code).isZero();
+    assertThat(client.first.takeRequest().getTarget())
+        .isEqualTo("/v1/restaurants/r-1/takings/xero?taxRate=9%3DLow&taxRate=23%3DHigh");
+    assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/restaurants/r-1/ledger/export");
+    assertThat(Path.of(ledger)).hasContent("Day");
+    assertThat(Path.of(xero)).hasContent("*ContactName");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"accept", "delay"})
   void a_time_from_now_is_sent_as_an_instant(String command) throws Exception {
@@ -98,6 +118,9 @@ class KitchenCommandsTest extends ClientTestBase {
         "accept o-77 --ready-in soon",
         "delay o-77 --ready-in -5m",
         "delay o-77",
+        "takings r-1 --with tipsAccount=825",
+        "takings r-1 --xero x.csv --with 825",
+        "takings r-1 --xero x.csv --quickbooks q.csv",
         "reject o-77",
         "fail o-77",
         "deliveries --mine --restaurant r-1"

@@ -34,6 +34,17 @@ class TakingsPartsTest extends ClientTestBase {
   }
 
   @Test
+  void each_rate_has_gross_net_and_vat() {
+    show(
+        """
+        "ledger":{"totals":{"grossPence":1535,"taxPence":135,"unratedPence":250,"tipPence":150,\
+        "rates":[{"rate":13.5,"grossPence":1135,"netPence":1000,"taxPence":135}]}},""");
+    assertThat(client.out)
+        .containsSubsequence(
+            "after refunds", "15.35", "13.5%", "11.35", "10.00", "1.35", "No stated rate", "2.50");
+  }
+
+  @Test
   void a_service_fee_of_nothing_has_no_line() {
     show("\"serviceFeePence\":0,");
     assertThat(client.out).contains("Dishes").doesNotContainIgnoringCase("service fees");

@@ -41,6 +41,7 @@ import grapevine.frontend.api.shops.QrCodeApi;
 import grapevine.frontend.api.shops.ShopApi;
 import grapevine.frontend.api.shops.ShopPages;
 import grapevine.frontend.api.shops.SitemapApi;
+import grapevine.frontend.api.takings.AccountingExportApi;
 import grapevine.frontend.api.takings.LedgerApi;
 import grapevine.frontend.api.takings.TakingsApi;
 import grapevine.frontend.api.vouchers.VoucherApi;
@@ -123,6 +124,7 @@ final class PublicApi {
     new PushSubscriptionApi(calls, deliveries).addTo(router);
     new TakingsApi(calls).addTo(router);
     new LedgerApi(calls).addTo(router);
+    new AccountingExportApi(calls).addTo(router);
     new BackOfficeApi(calls, operators).addTo(router);
     new WebhookApi(calls, operators, new WebhookSecrets(key)).addTo(router);
     new PushKeyApi(new VapidKey(key)).addTo(router);

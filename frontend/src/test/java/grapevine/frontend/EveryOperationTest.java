@@ -276,6 +276,10 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/orders/search?q=chana", owner));
     download(RESTAURANT + "/orders/export", owner);
     done(frontEnd.get(RESTAURANT + "/takings", owner));
+    download(RESTAURANT + "/ledger/export", owner);
+    download(RESTAURANT + "/takings/export", owner);
+    download(RESTAURANT + "/takings/xero?from=2020-01-01", owner);
+    download(RESTAURANT + "/takings/quickbooks?from=2020-01-01", owner);
     put(RESTAURANT + "/vat", "{\"rates\":[{\"of\":\"ALL_DISHES\",\"percent\":20}]}", owner);
     done(frontEnd.get(RESTAURANT + "/vat", owner));
     put(RESTAURANT + "/shop", "{\"address\":\"The Vine\",\"colour\":\"#1f7a4d\"}", owner);

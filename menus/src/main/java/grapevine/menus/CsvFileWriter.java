@@ -1,5 +1,7 @@
 package grapevine.menus;
 
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.commons.csv.CSVFormat;
@@ -9,23 +11,48 @@ import org.apache.commons.csv.CSVFormat;
  * UTF-8, and text is escaped so that it cannot run as a formula.
  */
 public final class CsvFileWriter {
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private final StringBuilder text = new StringBuilder().append(BYTE_ORDER_MARK);
+  private final ByteArrayOutputStream file = new ByteArrayOutputStream();
 
   public CsvFileWriter(List<String> headings) {
+    this(BYTE_ORDER_MARK, headings);
+  }
+
+  private CsvFileWriter(String start, List<String> headings) {
+    write(start);
     addLine(headings);
   }
 
-  public void add(List<String> cells) {
-    addLine(cells.stream().map(CsvFormulaGuard::guarded).toList());
+  /** For other programs, which may take a byte order mark for a part of the first heading. */
+  public static CsvFileWriter withoutByteOrderMark(List<String> headings) {
+    return new CsvFileWriter("", headings);
+  }
+
+  /**
+   * @param cells a {@link BigDecimal} stays a number even if it is negative; null is an empty cell;
+   *     all else is text
+   */
+  public void add(List<?> cells) {
+    addLine(cells.stream().map(CsvFileWriter::written).toList());
+  }
+
+  private static String written(Object cell) {
+    if (cell instanceof BigDecimal number) {
+      return number.toPlainString();
+    }
+    return cell == null ? "" : CsvFormulaGuard.guarded(cell.toString());
   }
 
   private void addLine(List<String> cells) {
-    text.append(CSVFormat.RFC4180.format(cells.toArray())).append("\r\n");
+    write(CSVFormat.RFC4180.format(cells.toArray()) + "\r\n");
+  }
+
+  private void write(String text) {
+    file.writeBytes(text.getBytes(StandardCharsets.UTF_8));
   }
 
   public byte[] bytes() {
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return file.toByteArray();
   }
 }

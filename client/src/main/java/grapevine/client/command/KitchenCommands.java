@@ -10,10 +10,6 @@ import grapevine.client.ticket.PaperWidth;
 import grapevine.client.ticket.PrinterPort;
 import grapevine.client.ticket.TicketPrinter;
 import grapevine.client.ticket.TicketRenderer;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +154,10 @@ final class KitchenCommands {
       description = "Add up your restaurant's completed orders. A day ends at 04:00 in London.",
       footer = {
         "  grapevine takings RESTAURANT",
-        "  grapevine takings RESTAURANT --from 2026-12-01 --to 2026-12-31 --orders december.csv"
+        "  grapevine takings RESTAURANT --from 2026-12-01 --to 2026-12-31 --orders december.csv",
+        "  grapevine takings RESTAURANT --xero today.csv --with tipsAccount=825",
+        "",
+        "The files for Xero and QuickBooks have not been tried in those programs."
       })
   static void takings(
       @Mixin RestaurantArgument restaurant,
@@ -172,38 +171,25 @@ final class KitchenCommands {
               paramLabel = "DATE",
               description = "The last day of the report. Default: the same as the first day.")
           String to,
-      @Option(
-              names = "--orders",
-              paramLabel = "FILE",
-              description = "Also write the orders in the report into a new CSV file.")
-          Path file,
+      @Mixin TakingsFileOptions files,
       @Mixin ApiCallMixin call) {
     Function<String, Request> ofDays =
         path ->
             Request.get(path, restaurant.id())
                 .withOptionalParameter("from", from)
                 .withOptionalParameter("to", to);
+    List<TakingsFileOptions.Export> exports = files.exports(ofDays);
     call.run(
         api -> {
-          if (file != null) {
-            save(file, api.download(ofDays.apply("/v1/restaurants/{id}/orders/export")));
-          }
+          exports.forEach(export -> export.save(api.download(export.request())));
           return api.send(ofDays.apply("/v1/restaurants/{id}/takings"));
         },
         (screen, answer) -> {
           List<String> lines = new ArrayList<>(TakingsText.lines(screen, answer));
-          if (file != null) {
-            lines.add(screen.good("Wrote the orders to " + file + "."));
+          for (TakingsFileOptions.Export export : exports) {
+            lines.add(screen.good("Wrote the " + export.contents() + " to " + export.file() + "."));
           }
           return lines;
         });
-  }
-
-  private static void save(Path file, byte[] orders) {
-    try {
-      Files.write(file, orders, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
-    } catch (IOException e) {
-      throw new UsageException("cannot write " + file + ": choose a file that does not exist yet");
-    }
   }
 }

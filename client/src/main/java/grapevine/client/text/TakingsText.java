@@ -10,8 +10,8 @@ import java.util.Locale;
 /** Formats a restaurant's takings for a range of days. */
 public final class TakingsText {
   /**
-   * A restaurant's takings for a range of days. {@code serviceFeePence} and {@code money} are null
-   * in responses from earlier releases.
+   * A restaurant's takings for a range of days. {@code serviceFeePence}, {@code money} and {@code
+   * ledger} are null in responses from earlier releases.
    */
   private record Takings(
       String from,
@@ -26,7 +26,15 @@ public final class TakingsText {
       int lost,
       List<ByService> services,
       List<DishSales> dishes,
-      CashFlow money) {}
+      CashFlow money,
+      Ledger ledger) {}
+
+  private record Ledger(Totals totals) {}
+
+  private record Totals(
+      long grossPence, long taxPence, List<ByRate> rates, long unratedPence, long tipPence) {}
+
+  private record ByRate(String rate, long grossPence, long netPence, long taxPence) {}
 
   private record CashFlow(
       List<ByPaymentMethod> ways,
@@ -63,6 +71,9 @@ public final class TakingsText {
     }
     lines.addAll(parts(screen, takings));
     lines.add("%d not finished, %d lost".formatted(takings.open(), takings.lost()));
+    if (takings.ledger() != null) {
+      lines.addAll(afterRefunds(screen, takings.ledger().totals()));
+    }
     if (takings.money() != null) {
       lines.addAll(cashBook(screen, takings.money(), takings.totalPence()));
       lines.addAll(drivers(screen, takings.money().drivers()));
@@ -92,6 +103,29 @@ public final class TakingsText {
     }
     lines.add(screen.bill("Tips", screen.money(tips)));
     lines.add(screen.bill("Vouchers", screen.money(-vouchers)));
+    return lines;
+  }
+
+  private static List<String> afterRefunds(Screen screen, Totals totals) {
+    List<String> lines = new ArrayList<>();
+    lines.add("");
+    lines.add(screen.bill("Takings after refunds", screen.money(totals.grossPence())));
+    if (totals.rates().isEmpty()) {
+      return lines;
+    }
+    Table table =
+        new Table(Column.flexible("Rate"), Column.right("Gross"), Column.right("Net"), Column.right("VAT"));
+    for (ByRate part : totals.rates()) {
+      table.row(
+          part.rate() + "%",
+          screen.money(part.grossPence()),
+          screen.money(part.netPence()),
+          screen.money(part.taxPence()));
+    }
+    lines.addAll(table.lines(screen.width()));
+    QuoteText.addAmount(lines, screen, "No stated rate", totals.unratedPence());
+    QuoteText.addAmount(lines, screen, "Tips, outside VAT", totals.tipPence());
+    lines.add(screen.bill("Total VAT", screen.money(totals.taxPence())));
     return lines;
   }
 

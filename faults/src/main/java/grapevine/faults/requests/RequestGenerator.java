@@ -33,6 +33,10 @@ final class RequestGenerator {
           "POST /v1/sessions",
           "GET /v1/restaurants/{restaurantId}/orders/export",
           "GET /v1/restaurants/{restaurantId}/orders/search",
+          "GET /v1/restaurants/{restaurantId}/ledger/export",
+          "GET /v1/restaurants/{restaurantId}/takings/export",
+          "GET /v1/restaurants/{restaurantId}/takings/xero",
+          "GET /v1/restaurants/{restaurantId}/takings/quickbooks",
           "GET /v1/restaurants/{restaurantId}/takings");
 
   /** Would end the sessions that all other requests need. */

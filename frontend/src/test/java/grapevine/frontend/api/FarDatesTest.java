@@ -21,6 +21,7 @@ class FarDatesTest {
         "/slots?date=",
         "/takings?from=",
         "/orders/export?from=",
+        "/ledger/export?from=",
         "/orders/search?q=pie&to="
       })
   void a_date_without_a_time_is_refused(String path) {

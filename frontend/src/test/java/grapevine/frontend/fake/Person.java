@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.accounts.Role;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import okhttp3.Response;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 
 /** Somebody who calls the API. Bodies have single quotes for double ones. */
 public final class Person {
@@ -63,6 +68,24 @@ public final class Person {
 
   public HttpAnswer get(String path) {
     return frontEnd.get(path, headers());
+  }
+
+  /** A CSV file that may be read, as it was sent. */
+  public String download(String path) throws IOException {
+    try (Response file = frontEnd.stream(path, headers())) {
+      // Not string(), which would drop a byte order mark.
+      String text = new String(file.body().bytes(), StandardCharsets.UTF_8);
+      assertThat(file.code()).as(text).isEqualTo(200);
+      return text;
+    }
+  }
+
+  /** The rows of a CSV file, each with its cells by their headings. */
+  public List<Map<String, String>> rows(String path) throws IOException {
+    CSVFormat format = CSVFormat.RFC4180.builder().setHeader().get();
+    try (CSVParser rows = CSVParser.parse(download(path).replace("\uFEFF", ""), format)) {
+      return rows.stream().map(CSVRecord::toMap).toList();
+    }
   }
 
   /** The ids in a list that may be read. */

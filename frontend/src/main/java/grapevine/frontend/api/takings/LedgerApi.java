@@ -73,23 +73,26 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     int limit =
         parameters.number("limit", Query.MAX_LIMIT, 1, LedgerQuery.ListLedgerEntries.LIMIT_MAX);
     String cursor = Paging.cursor(parameters);
-    String restaurantId = PathIds.restaurant(request);
     return calls.answer(
         request,
         call -> {
           CallerPermissions.requireAccount(call);
-          LedgerQuery.ListLedgerEntries query =
-              new LedgerQuery.ListLedgerEntries(
-                  restaurantId,
-                  call.viewer(),
-                  days.from().date().toString(),
-                  days.count(),
-                  limit,
-                  cursor,
-                  call.nowMillis());
+          LedgerQuery.ListLedgerEntries query = query(call, days, limit, cursor);
           return call.whenOn(FeatureLevel.SEVENTH)
               .thenCompose(ready -> call.show(query, LedgerQuery.FoundLedgerEntries::page));
         });
+  }
+
+  static LedgerQuery.ListLedgerEntries query(
+      ApiCallContext call, TakingsApi.Days days, int limit, String cursor) {
+    return new LedgerQuery.ListLedgerEntries(
+        PathIds.restaurant(call.request()),
+        call.viewer(),
+        days.from().date().toString(),
+        days.count(),
+        limit,
+        cursor,
+        call.nowMillis());
   }
 
   private static CompletableFuture<Reply> creditNotes(ApiCallContext call) {

@@ -1,21 +1,19 @@
 package grapevine.frontend.api.takings;
 
+import static grapevine.frontend.api.takings.CsvCells.pounds;
+import static grapevine.frontend.api.takings.CsvCells.time;
+
 import grapevine.menus.CsvFileWriter;
 import grapevine.ordering.FulfilmentType;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.takings.MoneyReceivedReport;
 import grapevine.ordering.takings.ReportedPaymentMethod;
-import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -55,18 +53,19 @@ final class OrdersCsv {
           "Refunds failed (\u00a3)",
           "Overpaid at the door (\u00a3)",
           "Not paid (\u00a3)",
-          "Driver");
+          "Driver",
+          "Currency",
+          "VAT (\u00a3)",
+          "No stated rate (\u00a3)",
+          "VAT by rate");
 
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
-          .withZone(ZoneId.of("Europe/London"));
   private static final int AREA_DIGITS = 5;
 
   private final CsvFileWriter file = new CsvFileWriter(HEADINGS);
 
   void add(Order order) {
     DeliverTo to = order.deliverTo();
-    List<String> cells = new ArrayList<>();
+    List<Object> cells = new ArrayList<>();
     cells.add(OrderNumber.of(order.id()));
     cells.add(time(order.placedAt()));
     cells.add(order.service() == FulfilmentType.DELIVERY ? "Delivery" : "Collection");
@@ -75,8 +74,8 @@ final class OrdersCsv {
     cells.add(to == null ? "" : phone(to.phone()));
     cells.add(to == null || order.service() == FulfilmentType.COLLECTION ? "" : address(to));
     cells.add(order.postcode() == null ? "" : order.postcode().toString());
-    cells.add(order.lines().stream().map(OrdersCsv::dish).collect(Collectors.joining(", ")));
-    cells.add(text(order.note()));
+    cells.add(order.lines().stream().filter(line -> line.quantity() > 0).map(OrdersCsv::dish).collect(Collectors.joining(", ")));
+    cells.add(order.note());
     for (long pence :
         new long[] {
           order.subtotalPence(),
@@ -92,12 +91,13 @@ final class OrdersCsv {
     cells.add(order.wantedAt() == null ? "" : time(order.wantedAt()));
     cells.add(order.cameByTelephone() ? "Yes" : "");
     addMoney(order, cells);
-    cells.add(text(order.courierName()));
+    cells.add(order.courierName());
+    addTax(order.breakdown(), cells);
     file.add(cells);
   }
 
   /** The order's line in the cash book, so that the columns add up to that of the takings. */
-  private static void addMoney(Order order, List<String> cells) {
+  private static void addMoney(Order order, List<Object> cells) {
     MoneyReceivedReport money = MoneyReceivedReport.of(order);
     for (ReportedPaymentMethod way :
         List.of(
@@ -121,12 +121,17 @@ final class OrdersCsv {
     }
   }
 
-  private static String pounds(long pence) {
-    return BigDecimal.valueOf(pence, 2).toPlainString();
+  /** The rates share one cell, because a column for each would move the columns after them. */
+  private static void addTax(PriceBreakdown breakdown, List<Object> cells) {
+    cells.add(breakdown.currency());
+    cells.add(breakdown.hasRates() ? pounds(breakdown.taxPence()) : null);
+    cells.add(pounds(breakdown.unratedPence()));
+    cells.add(breakdown.byRate().stream().map(OrdersCsv::rate).collect(Collectors.joining("; ")));
   }
 
-  private static String time(String rfc3339) {
-    return TIME.format(Instant.ofEpochMilli(Rfc3339.toMillis(rfc3339)));
+  private static String rate(PriceBreakdown.RateTotal total) {
+    return "%s: %s gross, %s net, %s VAT"
+        .formatted(total.rate(), pounds(total.grossPence()), pounds(total.netPence()), pounds(total.taxPence()));
   }
 
   /**

@@ -152,8 +152,12 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
       file.add(newestFirst.get(i));
     }
-    String name = "orders-" + days.from.date() + (days.count() > 1 ? "-to-" + days.to.date() : "");
-    return Reply.of(200, "text/csv; charset=utf-8", file.bytes())
+    return csv("orders", days, file.bytes());
+  }
+
+  static Reply csv(String contents, Days days, byte[] file) {
+    String name = contents + "-" + days.from.date() + (days.count() > 1 ? "-to-" + days.to.date() : "");
+    return Reply.of(200, "text/csv; charset=utf-8", file)
         .with("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
   }
 
@@ -176,12 +180,15 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
         request,
         call -> {
           CallerPermissions.requireAccount(call);
-          Takings.Sum sum = new Takings.Sum();
           return call.whenOn(FeatureLevel.ABOVE_FIRST)
-              .thenCompose(ready -> add(call, restaurantId, days, sum))
-              .thenApply(
-                  done -> Reply.json(200, ShownTakings.of(restaurantId, days, sum.takings())));
+              .thenCompose(ready -> read(call, restaurantId, days))
+              .thenApply(takings -> Reply.json(200, ShownTakings.of(restaurantId, days, takings)));
         });
+  }
+
+  CompletableFuture<Takings> read(ApiCallContext call, String restaurantId, Days days) {
+    Takings.Sum sum = new Takings.Sum();
+    return add(call, restaurantId, days, sum).thenApply(done -> sum.takings());
   }
 
   private CompletableFuture<Void> add(

@@ -1,0 +1,89 @@
+package grapevine.frontend.api.takings;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.CallerPermissions;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.LedgerReport;
+import grapevine.ordering.takings.Takings;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The files for an accountant: ledger entries, their sums by day, and files for two programs. */
+public record AccountingExportApi(ClusterEndpointWrapper calls) {
+  /** A file is built in memory, and one with so many entries has about 15 MB. */
+  private static final int ENTRIES_MAX = 50_000;
+
+  private interface Contents {
+    CompletableFuture<byte[]> of(ApiCallContext call, TakingsApi.Days days, Takings takings);
+  }
+
+  public void addTo(Router router) {
+    router
+        .bind("exportLedgerEntries", request -> file(request, "ledger", AccountingExportApi::entries), "from", "to")
+        .bind("exportTakings", request -> byDay(request, "takings", LedgerCsv::ofDays), "from", "to")
+        .bind(
+            "exportXeroInvoices",
+            request -> byDay(request, "xero", new XeroInvoices(request.parameters())::write),
+            XeroInvoices.PARAMETERS)
+        .bind(
+            "exportQuickBooksJournals",
+            request -> byDay(request, "quickbooks", new QuickBooksJournals(request.parameters())::write),
+            QuickBooksJournals.PARAMETERS);
+  }
+
+  private CompletableFuture<Reply> byDay(
+      ApiRequest request, String name, Function<List<LedgerReport.Day>, byte[]> writer) {
+    return file(
+        request,
+        name,
+        (call, days, takings) -> CompletableFuture.completedFuture(writer.apply(takings.ledger().days())));
+  }
+
+  private CompletableFuture<Reply> file(ApiRequest request, String name, Contents contents) {
+    TakingsApi reports = new TakingsApi(calls);
+    TakingsApi.Days days = reports.days(request.parameters(), TakingsApi.DAYS_MAX);
+    String restaurantId = PathIds.restaurant(request);
+    return calls.answer(
+        request,
+        call -> {
+          CallerPermissions.requireAccount(call);
+          // The query for the takings checks the caller's permission.
+          return call.whenOn(FeatureLevel.SEVENTH)
+              .thenCompose(ready -> reports.read(call, restaurantId, days))
+              .thenCompose(takings -> contents.of(call, days, takings))
+              .thenApply(bytes -> TakingsApi.csv(name, days, bytes));
+        });
+  }
+
+  private static CompletableFuture<byte[]> entries(
+      ApiCallContext call, TakingsApi.Days days, Takings takings) {
+    if (takings.ledger().kinds().stream().mapToLong(LedgerReport.KindTotal::entries).sum() > ENTRIES_MAX) {
+      throw QueryParameters.refusal(
+          "These days have more than " + ENTRIES_MAX + " ledger entries. Ask for fewer days.");
+    }
+    return addPages(call, days, null, new LedgerCsv(takings));
+  }
+
+  private static CompletableFuture<byte[]> addPages(
+      ApiCallContext call, TakingsApi.Days days, String cursor, LedgerCsv file) {
+    LedgerQuery.ListLedgerEntries query =
+        LedgerApi.query(call, days, LedgerQuery.ListLedgerEntries.LIMIT_MAX, cursor);
+    return call.ask(query)
+        .thenCompose(
+            seen -> {
+              LedgerQuery.Page page = seen.answer().page();
+              page.items().forEach(file::add);
+              return page.nextCursor() == null
+                  ? CompletableFuture.completedFuture(file.bytes())
+                  : addPages(call, days, page.nextCursor(), file);
+            });
+  }
+}

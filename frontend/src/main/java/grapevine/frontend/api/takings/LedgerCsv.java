@@ -1,0 +1,108 @@
+package grapevine.frontend.api.takings;
+
+import static grapevine.frontend.api.takings.CsvCells.pounds;
+
+import grapevine.menus.CsvFileWriter;
+import grapevine.ordering.Money;
+import grapevine.ordering.takings.LedgerAmounts;
+import grapevine.ordering.takings.LedgerEntry;
+import grapevine.ordering.takings.LedgerReport;
+import grapevine.ordering.takings.Takings;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Writes ledger entries, or their sums by day, as a CSV file. Each amount is in exactly one row, so
+ * a spreadsheet can add up any column. New columns must be added at the end of a file.
+ */
+final class LedgerCsv {
+  private static final List<String> AMOUNTS =
+      List.of("Currency", "Part", "VAT rate", "Gross", "Net", "VAT", "Payment method", "Paid");
+  private static final List<String> BEFORE_AMOUNTS = List.of("Day", "Time (London)", "Kind", "Order");
+  private static final List<String> AFTER_AMOUNTS =
+      List.of("Driver", "Driver id", "Adjusted day", "Entry id", "Order id", "Refund id");
+
+  /**
+   * The cells of one row under {@link #AMOUNTS}.
+   *
+   * @param driverId null unless the row is a payment that a driver holds
+   */
+  private record Part(List<Object> cells, String driverId) {
+    static Part sold(String name, Number percent, long grossPence, Long taxPence) {
+      Object net = taxPence == null ? null : pounds(grossPence - taxPence);
+      Object tax = taxPence == null ? null : pounds(taxPence);
+      return new Part(
+          Arrays.asList(Money.CURRENCY, name, percent, pounds(grossPence), net, tax, null, null), null);
+    }
+
+    static Part paid(LedgerAmounts.Paid paid) {
+      return new Part(
+          Arrays.asList(Money.CURRENCY, "PAYMENT", null, null, null, null, paid.way(), pounds(paid.pence())),
+          paid.driverId());
+    }
+  }
+
+  private final CsvFileWriter file = new CsvFileWriter(joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS));
+  private final Map<String, String> driverNames = new HashMap<>();
+
+  /**
+   * @param takings of the entries' days; they have the names of the drivers
+   */
+  LedgerCsv(Takings takings) {
+    takings.money().drivers().forEach(driver -> driverNames.put(driver.id(), driver.name()));
+    takings.ledger().drivers().forEach(driver -> driverNames.put(driver.id(), driver.name()));
+  }
+
+  static byte[] ofDays(List<LedgerReport.Day> days) {
+    CsvFileWriter file = new CsvFileWriter(joined(List.of("Day"), AMOUNTS, List.of()));
+    for (LedgerReport.Day day : days) {
+      parts(day.totals()).forEach(part -> file.add(joined(List.of(day.day()), part.cells, List.of())));
+    }
+    return file.bytes();
+  }
+
+  void add(LedgerEntry entry) {
+    List<Object> before =
+        Arrays.asList(entry.day(), CsvCells.time(entry.at()), entry.kind(), entry.orderNumber());
+    for (Part part : parts(entry.amounts())) {
+      List<Object> after =
+          Arrays.asList(
+              part.driverId == null ? null : driverNames.get(part.driverId),
+              part.driverId,
+              entry.adjustedDay(),
+              entry.id(),
+              entry.orderId(),
+              entry.refundId());
+      file.add(joined(before, part.cells, after));
+    }
+  }
+
+  byte[] bytes() {
+    return file.bytes();
+  }
+
+  private static List<Part> parts(LedgerAmounts amounts) {
+    List<Part> parts = new ArrayList<>();
+    for (LedgerAmounts.Rate rate : amounts.rates()) {
+      parts.add(Part.sold("RATED", rate.rate().percent(), rate.grossPence(), rate.taxPence()));
+    }
+    if (amounts.unratedPence() != 0) {
+      // Without a stated rate, the tax is unknown and not zero.
+      parts.add(Part.sold("UNRATED", null, amounts.unratedPence(), null));
+    }
+    if (amounts.tipPence() != 0) {
+      parts.add(Part.sold("TIP", null, amounts.tipPence(), 0L));
+    }
+    amounts.payments().forEach(paid -> parts.add(Part.paid(paid)));
+    // An order that a voucher has paid in full still counts as a sale.
+    return parts.isEmpty() ? List.of(Part.sold("NOTHING", null, 0, 0L)) : parts;
+  }
+
+  private static <T> List<T> joined(List<T> first, List<T> second, List<T> third) {
+    return Stream.of(first, second, third).flatMap(List::stream).toList();
+  }
+}

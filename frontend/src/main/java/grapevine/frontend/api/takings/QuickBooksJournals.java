@@ -1,0 +1,106 @@
+package grapevine.frontend.api.takings;
+
+import static grapevine.frontend.api.takings.CsvCells.pounds;
+
+import grapevine.frontend.http.QueryParameters;
+import grapevine.ordering.Money;
+import grapevine.ordering.takings.LedgerAmounts;
+import grapevine.ordering.takings.LedgerReport;
+import grapevine.ordering.takings.ReportedPaymentMethod;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * One journal entry for each day, in the columns of the template of QuickBooks Online. Each journal
+ * entry balances because {@link LedgerAmounts} do. No account has a default, because the chart of
+ * accounts in QuickBooks depends on the country and the trade.
+ */
+final class QuickBooksJournals {
+  static final String[] PARAMETERS = {
+    "from", "to", "salesAccount", "vatAccount", "tipsAccount", "cashAccount", "cardAccount",
+    "doorAccount", "onlineAccount", "outstandingAccount", "prefix"
+  };
+
+  private static final ImportFile.Format FORMAT =
+      new ImportFile.Format(
+          "QuickBooks",
+          List.of("*JournalNo", "*JournalDate", "*AccountName", "*Debits", "*Credits", "Description", "Currency"),
+          1_000);
+
+  private enum Account {
+    SALES("salesAccount", "sales"),
+    VAT("vatAccount", "VAT"),
+    TIPS("tipsAccount", "tips"),
+    CASH("cashAccount", "cash"),
+    CARD("cardAccount", "cards at the door"),
+    DOOR("doorAccount", "payments at the door with no stated method"),
+    ONLINE("onlineAccount", "online payments"),
+    OUTSTANDING("outstandingAccount", "money that is disputed, unpaid or owed to customers");
+
+    private final String parameter;
+    private final String contents;
+
+    Account(String parameter, String contents) {
+      this.parameter = parameter;
+      this.contents = contents;
+    }
+
+    static Account of(ReportedPaymentMethod way) {
+      return switch (way) {
+        case CASH -> CASH;
+        case CARD_AT_DOOR -> CARD;
+        case AT_DOOR -> DOOR;
+        case ONLINE -> ONLINE;
+        case UNPAID -> OUTSTANDING;
+      };
+    }
+  }
+
+  /**
+   * @param debitPence negative for a credit
+   */
+  private record Line(Account account, String contents, long debitPence) {
+    Line(Account account, long debitPence) {
+      this(account, account.contents, debitPence);
+    }
+  }
+
+  private final ImportFile file;
+
+  QuickBooksJournals(QueryParameters parameters) {
+    file = new ImportFile(FORMAT, parameters);
+  }
+
+  byte[] write(List<LedgerReport.Day> days) {
+    return file.write(
+        days,
+        day -> lines(day.totals()).stream().map(line -> cells(day, line)).toList());
+  }
+
+  private static List<Line> lines(LedgerAmounts totals) {
+    List<Line> lines = new ArrayList<>();
+    totals.payments().forEach(paid -> lines.add(new Line(Account.of(paid.way()), paid.pence())));
+    lines.add(new Line(Account.OUTSTANDING, totals.outstandingPence()));
+    for (LedgerAmounts.Rate part : totals.rates()) {
+      lines.add(new Line(Account.SALES, "net sales at " + part.rate(), -part.netPence()));
+      lines.add(new Line(Account.VAT, "VAT at " + part.rate(), -part.taxPence()));
+    }
+    lines.add(new Line(Account.SALES, "sales with no stated VAT rate", -totals.unratedPence()));
+    lines.add(new Line(Account.TIPS, -totals.tipPence()));
+    lines.removeIf(line -> line.debitPence == 0);
+    return lines;
+  }
+
+  /** QuickBooks takes no negative amount, so the sign chooses the column. */
+  private List<Object> cells(LedgerReport.Day day, Line line) {
+    return Arrays.asList(
+        file.number(day),
+        ImportFile.date(day),
+        file.required(line.account.parameter, "the account for " + line.account.contents),
+        line.debitPence > 0 ? pounds(line.debitPence) : null,
+        line.debitPence < 0 ? pounds(-line.debitPence) : null,
+        "Takings: " + line.contents,
+        Money.CURRENCY);
+  }
+}

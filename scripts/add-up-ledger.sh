@@ -1,0 +1,170 @@
+#!/bin/sh
+# Adds up exported ledger entries. It shares no code with Grapevine, so it is a second opinion on the takings.
+set -eu
+
+usage() {
+  cat <<'END'
+Usage: add-up-ledger.sh FILE...
+
+Reads files that "grapevine takings --ledger FILE" has written for consecutive
+periods. Prints gross, net and VAT for each rate, the payments by method, and
+who holds the cash. "Paid ONLINE" is the change of the balance at Stripe, before
+Stripe's fees and payouts.
+
+For each order that was sold in these periods, it also computes the VAT again
+from the gross amounts. The exit code is 1 if it finds a mistake.
+END
+}
+
+case ${1:-} in
+  -h | --help) usage && exit 0 ;;
+  '') usage >&2 && exit 2 ;;
+esac
+
+# Amounts are whole pence, and rates are hundredths of a percent, so all sums are exact.
+LC_ALL=C exec awk '
+function complain(text) {
+  print "add-up-ledger.sh: " text | "cat >&2"
+  mistakes++
+}
+
+# A comma separates cells unless it is within quotes.
+function splitCells(line,    pieces, count, i, n, open) {
+  split("", cells)
+  count = split(line, pieces, ",")
+  for (i = 1; i <= count; i++) {
+    if (open) cells[n] = cells[n] "," pieces[i]; else cells[++n] = pieces[i]
+    open = (open + gsub(/"/, "", pieces[i])) % 2
+  }
+  for (i = 1; i <= n; i++) {
+    if (sub(/^"/, "", cells[i])) {
+      sub(/"$/, "", cells[i])
+      gsub(/""/, "\"", cells[i])
+    }
+  }
+  return n
+}
+
+function cell(heading) {
+  if (!(heading in columns)) {
+    complain(FILENAME " has no column \"" heading "\", so it is not an export of ledger entries")
+    isUnreadable = 1
+    exit
+  }
+  return cells[columns[heading]]
+}
+
+function hundredths(heading,    text) {
+  text = cell(heading)
+  if (text !~ /^(-?[0-9]+(\.[0-9][0-9]?)?)?$/) complain(FILENAME ", row " FNR ": " heading " is not a number: " text)
+  return int(text * 100 + (text ~ /^-/ ? -0.5 : 0.5))
+}
+
+function pounds(pence) {
+  return sprintf("%.2f", pence == 0 ? 0 : pence / 100)
+}
+
+function show(label, first, second, third,    line) {
+  line = sprintf("%-28s %12s %12s %12s", label, first, second, third)
+  sub(/ +$/, "", line)
+  print line
+}
+
+# Puts the keys of a table into "keys", from 1 on, and returns their number.
+function sortKeys(table, areRates,    key, n, i) {
+  for (key in table) {
+    for (i = n++; i > 0 && (areRates ? keys[i] + 0 < key + 0 : keys[i] > key); i--) keys[i + 1] = keys[i]
+    keys[i + 1] = key
+  }
+  return n
+}
+
+function addSale(part,    rate, gross, net, vat) {
+  gross = hundredths("Gross")
+  total += gross
+  if (part == "UNRATED") unrated += gross
+  else if (part == "TIP") tips += gross
+  else if (part == "RATED") {
+    rate = hundredths("VAT rate")
+    net = hundredths("Net")
+    vat = hundredths("VAT")
+    if (gross != net + vat) complain(FILENAME ", row " FNR ": net and VAT do not add up to gross")
+    grossAt[rate] += gross
+    vatAt[rate] += vat
+    totalVat += vat
+    orderGross[cell("Order id"), rate] += gross
+    orderVat[cell("Order id"), rate] += vat
+  } else if (part != "NOTHING") complain(FILENAME ", row " FNR ": unknown part " part)
+}
+
+function addPayment(    method, pence, driver) {
+  method = cell("Payment method")
+  pence = hundredths("Paid")
+  driver = cell("Driver") == "" ? cell("Driver id") : cell("Driver")
+  paidBy[method] += pence
+  paid += pence
+  if (method == "CASH" && driver == "") till += pence
+  else if (method == "CASH") cashWith[driver] += pence
+}
+
+# After any refunds, the VAT left of an order is the VAT in what is left of it, to the nearest penny.
+function checkOrders(    key, parts, due) {
+  for (key in orderGross) {
+    split(key, parts, SUBSEP)
+    due = int((2 * orderGross[key] * parts[2] + 10000 + parts[2]) / (2 * (10000 + parts[2])))
+    if (parts[1] in sold && due != orderVat[key])
+      complain("order " parts[1] " has " pounds(orderVat[key]) " of VAT at " parts[2] / 100 "%, but " pounds(due) " is due")
+  }
+}
+
+{ sub(/\r$/, "") }
+$0 == "" { next }
+
+FNR == 1 {
+  files++
+  if (substr($0, 1, 3) == "\357\273\277") $0 = substr($0, 4)
+  split("", columns)
+  for (i = splitCells($0); i > 0; i--) columns[cells[i]] = i
+  cell("Entry id")
+  next
+}
+
+{
+  splitCells($0)
+  entry = cell("Entry id")
+  if (entry in fileOf && fileOf[entry] != files) {
+    complain("entry " entry " is in two files")
+    isUnreadable = 1
+    exit
+  }
+  if (!(entry in fileOf) && cell("Kind") == "SALE") {
+    sold[cell("Order id")] = 1
+    sales++
+  }
+  fileOf[entry] = files
+  if (currency != "" && currency != cell("Currency")) complain(FILENAME ", row " FNR ": a second currency")
+  currency = cell("Currency")
+  if (cell("Part") == "PAYMENT") addPayment(); else addSale(cell("Part"))
+}
+
+END {
+  if (files == 0) complain("the file is empty")
+  if (files == 0 || isUnreadable) exit 1
+  checkOrders()
+  show("Sales", sales + 0)
+  show(currency, "Gross", "Net", "VAT")
+  n = sortKeys(grossAt, 1)
+  for (i = 1; i <= n; i++)
+    show("At " keys[i] / 100 "%", pounds(grossAt[keys[i]]), pounds(grossAt[keys[i]] - vatAt[keys[i]]), pounds(vatAt[keys[i]]))
+  show("No stated rate", pounds(unrated))
+  show("Tips", pounds(tips))
+  show("Total", pounds(total), "", pounds(totalVat))
+  n = sortKeys(paidBy, 0)
+  for (i = 1; i <= n; i++) show("Paid " keys[i], pounds(paidBy[keys[i]]))
+  show("Outstanding", pounds(total - paid))
+  show("Cash in the till", pounds(till))
+  n = sortKeys(cashWith, 0)
+  for (i = 1; i <= n; i++) if (cashWith[keys[i]] != 0) show("Cash with " keys[i], pounds(cashWith[keys[i]]))
+  exit (mistakes > 0)
+}
+' "$@"

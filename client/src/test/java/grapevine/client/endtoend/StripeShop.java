@@ -1,8 +1,8 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -146,7 +146,7 @@ final class StripeShop implements AutoCloseable {
 
   /** Takes the events that Stripe has sent so far, the oldest first. */
   List<Event> events() {
-    await().pollDelay(Duration.ZERO).until(() -> stripe.events().counts().waiting() == 0);
+    await().pollInterval(Duration.ofMillis(2)).until(() -> stripe.events().counts().waiting() == 0);
     List<Event> all = new ArrayList<>(arrived);
     arrived.clear();
     // The ids differ only in the number at their end.

@@ -7152,7 +7152,7 @@ components:
               id: {type: string}
               name: {type: string}
               owesPence: {type: integer, description: 'Cash collected, less cash handed in'}
-              notStatedPence: {type: integer, description: 'Collected at the door, but not recorded as cash or card'}
+              notStatedPence: {type: integer, description: 'Collected at the door, but not recorded as cash or card. Cash that is handed in beyond `owesPence` reduces it'}
         kinds:
           type: array
           items:

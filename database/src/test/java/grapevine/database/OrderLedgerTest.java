@@ -57,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,7 +65,6 @@ import org.junit.jupiter.api.Test;
  * made from an outdated view of the order, and with a clock that is behind, as concurrent ones are.
  */
 class OrderLedgerTest {
-  private static final int SEEDS = 120;
   private static final int STEPS = 8;
   private static final String ORDER = Samples.orderId("sold");
   private static final String RESTAURANT = "r1";
@@ -73,8 +73,18 @@ class OrderLedgerTest {
 
   @Test
   void any_series_of_refunds_returns_at_most_what_was_paid_and_a_full_one_leaves_no_tax() {
+    requireLives(25);
+  }
+
+  @Test
+  @Tag("slow")
+  void the_same_holds_for_many_seeds() {
+    requireLives(400);
+  }
+
+  private static void requireLives(int seeds) {
     Set<LedgerEntry.Kind> seen = EnumSet.noneOf(LedgerEntry.Kind.class);
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed = 0; seed < seeds; seed++) {
       try {
         new Life(new SplittableRandom(seed)).run().forEach(entry -> seen.add(entry.kind()));
       } catch (AssertionError failed) {
@@ -116,6 +126,8 @@ class OrderLedgerTest {
         liveAtLevel6();
       }
       force(new RaiseFeatureLevel(FeatureLevel.SEVENTH));
+      // Front ends price lines only at level 7.
+      outdated = notes().refundable();
       List<LedgerEntry> entries = entries();
       for (int step = 0; step < STEPS; step++) {
         now += random.nextLong(30 * HOUR);

@@ -52,6 +52,7 @@ import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.StuckReason;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.CorrectSale;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -62,6 +63,7 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.orders.StartNotifications;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.AttemptResult;
@@ -81,6 +83,7 @@ import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.RecordReconciliation;
 import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.ResolvePaymentIssue;
 import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
@@ -89,6 +92,11 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.takings.CashUp;
+import grapevine.ordering.takings.CashUpDay;
+import grapevine.ordering.takings.HandInCash;
+import grapevine.ordering.takings.LedgerAmounts;
+import grapevine.ordering.takings.ReportedPaymentMethod;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -343,6 +351,50 @@ class VocabularyJsonTest {
         {"op":"mark-repaid","orderId":"PAID","refundId":"f"}\
         """
             .replace("PAID", PAID));
+  }
+
+  @Test
+  void the_operations_of_the_ledger_read_back() {
+    RefundOrder.ByLine lines = new RefundOrder.ByLine(List.of(new RefundedLine(1, 2)), 3);
+    assertReadsBack(
+        new RefundOrder(PAID, "r", "f", 100, 0, ActorRole.RESTAURANT, "Cold", 5, lines),
+        Operation.class,
+        """
+        {"op":"refund-order","orderId":"PAID","restaurantId":"r","refundId":"f","pence":100,"atDoorPence":0,\
+        "by":"RESTAURANT","reason":"Cold","atMillis":5,"byLine":{"lines":[{"line":1,"quantity":2}],"journalItems":3}}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new CorrectSale("c", "r", new RemoveOrderItems("o-1", List.of(), null, 5, true)),
+        Operation.class,
+        """
+        {"op":"correct-sale","correctionId":"c","restaurantId":"r",\
+        "event":{"op":"shorten-order","orderId":"o-1","lines":[],"atMillis":5,"byOperator":true}}\
+        """);
+    assertReadsBack(
+        new HandInCash("r", "d", 100, "a", 5),
+        Operation.class,
+        """
+        {"op":"hand-in-cash","restaurantId":"r","driverId":"d","pence":100,"by":"a","atMillis":5}\
+        """);
+    LedgerAmounts sold =
+        new LedgerAmounts(
+            120,
+            20,
+            List.of(new LedgerAmounts.Rate(TaxRate.ofPercent(20), 120, 100, 20)),
+            0,
+            0,
+            List.of(new LedgerAmounts.Paid(ReportedPaymentMethod.CASH, "d", 120)),
+            0);
+    assertReadsBack(
+        new CashUpDay("r", "2027-01-11", new CashUp(sold, List.of(), 7L, 5)),
+        Operation.class,
+        """
+        {"op":"cash-up-day","restaurantId":"r","day":"2027-01-11","cashUp":{"amounts":{"grossPence":120,"taxPence":20,\
+        "rates":[{"rate":20,"grossPence":120,"netPence":100,"taxPence":20}],"unratedPence":0,"tipPence":0,\
+        "payments":[{"way":"CASH","driverId":"d","pence":120}],"outstandingPence":0},\
+        "adjustments":[],"countedCashPence":7,"atMillis":5}}\
+        """);
   }
 
   @Test

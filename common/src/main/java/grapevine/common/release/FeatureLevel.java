@@ -25,6 +25,8 @@ package grapevine.common.release;
  *       change of email address invalidates password reset links. Orders keep a price breakdown, and
  *       VAT rates can have decimals and a first day. Customers are told of
  *       refunds, a confirmed email address logs in, and a restaurant has an email address.
+ *       Refunds, disputes and corrections have dates in a ledger, drivers hand in cash, and days
+ *       are cashed up.
  * </ul>
  */
 public final class FeatureLevel {

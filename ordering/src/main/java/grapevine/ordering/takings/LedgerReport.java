@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,13 @@ public record LedgerReport(
    * @param notStatedPence what the driver has collected without saying whether it was cash
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Driver(String id, String name, long owesPence, long notStatedPence) {}
+  public record Driver(String id, String name, long owesPence, long notStatedPence) {
+    /** What a driver hands in beyond the known cash shows that the other money was cash too. */
+    private static Driver of(String id, String name, long cashPence, long notStatedPence) {
+      long wasCash = Math.max(0, Math.min(-cashPence, notStatedPence));
+      return new Driver(id, name, cashPence + wasCash, notStatedPence - wasCash);
+    }
+  }
 
   public record KindTotal(LedgerEntry.Kind kind, int entries, long grossPence, long paidPence) {
     private KindTotal plus(KindTotal other) {
@@ -129,24 +136,21 @@ public record LedgerReport(
 
     LedgerReport report() {
       LedgerAmounts amounts = totals.amounts();
-      Map<String, Driver> drivers = new TreeMap<>();
+      Map<String, long[]> held = new TreeMap<>();
       for (LedgerAmounts.Paid paid : amounts.payments()) {
-        String id = paid.driverId();
-        if (id != null && paid.way() != ReportedPaymentMethod.CARD_AT_DOOR) {
-          long cash = paid.way() == ReportedPaymentMethod.CASH ? paid.pence() : 0;
-          drivers.merge(
-              id,
-              new Driver(id, names.get(id), cash, paid.pence() - cash),
-              (a, b) ->
-                  new Driver(
-                      id, a.name, a.owesPence + b.owesPence, a.notStatedPence + b.notStatedPence));
+        if (paid.driverId() != null && paid.way() != ReportedPaymentMethod.CARD_AT_DOOR) {
+          int column = paid.way() == ReportedPaymentMethod.CASH ? 0 : 1;
+          held.computeIfAbsent(paid.driverId(), id -> new long[2])[column] += paid.pence();
         }
       }
+      List<Driver> drivers = new ArrayList<>();
+      held.forEach((id, pence) -> drivers.add(Driver.of(id, names.get(id), pence[0], pence[1])));
+      drivers.removeIf(driver -> driver.owesPence == 0 && driver.notStatedPence == 0);
       return new LedgerReport(
           amounts,
           amounts.withoutDrivers().payments(),
           amounts.heldBy(null, ReportedPaymentMethod.CASH),
-          List.copyOf(drivers.values()),
+          drivers,
           List.copyOf(kinds.values()),
           List.copyOf(days.values()),
           List.copyOf(hours.values()));

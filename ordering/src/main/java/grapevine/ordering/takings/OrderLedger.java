@@ -178,7 +178,7 @@ public final class OrderLedger {
   }
 
   private void enterSale() {
-    Order placed = Order.placed(found.placed(), 1);
+    Order placed = found.order().wasShortened() ? Order.placed(found.placed(), 1) : found.order();
     sold = placed;
     LedgerAmounts before = SaleParts.of(sold.breakdown()).amounts();
     enter("0", Kind.SALE, null, before);

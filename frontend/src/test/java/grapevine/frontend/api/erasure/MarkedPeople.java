@@ -170,6 +170,10 @@ final class MarkedPeople {
     done("PUT", path + "/review", "{'stars':4,'text':'Review @MARK'}", who);
     String review = done("GET", VINE + "/reviews", null, who).json().at("/items/0/id").asText();
     done("PUT", VINE + "/reviews/" + review + "/answer", "{'text':'Thanks @MARK'}", cook);
+    // A cancellation would give the voucher back.
+    if (!more.contains("voucher")) {
+      done("POST", path + "/cancel", "{'reason':'Fraud by @MARK'}", operator);
+    }
   }
 
   JsonNode exportOfCustomer() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
@@ -212,6 +213,35 @@ class LedgerApiTest {
             TUESDAY + " DISPUTE ONLINE -900",
             FRIDAY + " DISPUTE_WON ONLINE 900",
             FRIDAY + " REFUND_REPAID AT_DOOR -500");
+  }
+
+  @Test
+  void a_charged_order_that_is_never_delivered_leaves_no_sale_and_no_money() {
+    String id = payments.held(Person.guest(frontEnd));
+    frontEnd.cluster().move(id, OrderStatus.READY);
+    payments.run();
+    done(operator().post("/v1/orders/" + id + "/refunds", "{'pence':35,'reason':'Late'}"));
+    frontEnd.setClock(frontEnd.nowMillis() + 1);
+    done(operator().post("/v1/orders/" + id + "/cancel", "{'reason':'No driver'}"));
+    payments.run();
+
+    String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/takings";
+    assertThat(rows(done(operator().get(path)).at("/ledger/kinds"), "kind", "grossPence", "paidPence"))
+        .containsExactly("SALE 2035 0", "PAYMENT 0 2035", "CANCELLATION -2000 0", "REFUND -35 -2035");
+  }
+
+  @Test
+  void cash_that_is_handed_in_also_settles_money_whose_way_nobody_has_stated() {
+    String id = done(Person.guest(frontEnd).post("/v1/orders", Basket.order())).path("id").asText();
+    Person.account(frontEnd, "cat", Role.COURIER);
+    frontEnd.cluster().claim(id, "cat");
+    frontEnd.cluster().move(id, OrderStatus.COMPLETED);
+
+    String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/hand-ins";
+    JsonNode takings = done(operator().post(path, "{'driverId':'cat','pence':2000}"));
+
+    assertThat(rows(takings.at("/ledger/drivers"), "owesPence", "notStatedPence")).containsExactly("0 35");
+    assertThat(takings.at("/ledger/cashInTillPence").asLong()).isEqualTo(2000);
   }
 
   @Test

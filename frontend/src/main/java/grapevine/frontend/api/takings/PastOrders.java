@@ -34,34 +34,44 @@ record PastOrders(ApiCallContext call, String restaurantId) {
   }
 
   /**
-   * The orders that the takings of these days count, the newest first. An order belongs to the day
-   * under which it is filed: when the kitchen has to see it. The order itself does not say that
-   * time, so the list is cut where the list of the day before begins.
+   * The orders that the takings of these days count, the newest first.
    *
    * @param most this refuses the request if the days have more orders
    */
   CompletableFuture<List<Order>> ofDays(BusinessDay from, BusinessDay to, int most) {
     List<Order> orders = new ArrayList<>();
-    Set<String> earlier = new HashSet<>();
-    return read(
+    return readSince(
+            from,
             cursorAtEndOf(to),
             (page, durability) -> {
               orders.addAll(page.items());
-              return continuesIn(from, page) && orders.size() <= most;
+              return orders.size() <= most;
             })
-        .thenCompose(
-            done ->
-                read(
-                    cursorAtEndOf(from.plus(-1)),
-                    (page, durability) -> {
-                      page.items().forEach(order -> earlier.add(order.id()));
-                      return false;
-                    }))
-        .thenApply(
-            done ->
-                atMost(
-                    most,
-                    orders.stream().takeWhile(order -> !earlier.contains(order.id())).toList()));
+        .thenApply(done -> atMost(most, orders));
+  }
+
+  /**
+   * Like {@link #read}, but the list ends with the first order of a day. An order belongs to the
+   * day under which it is filed: when the kitchen has to see it. The order itself does not say that
+   * time, so the list is cut where the list of the day before begins.
+   */
+  CompletableFuture<Void> readSince(BusinessDay from, String cursor, Reader reader) {
+    Set<String> earlier = new HashSet<>();
+    Reader cutting =
+        (page, durability) -> {
+          List<Order> orders =
+              page.items().stream().takeWhile(order -> !earlier.contains(order.id())).toList();
+          boolean continues = page.nextCursor() != null && continuesIn(from, page);
+          return reader.take(new OrderPage(orders, continues ? page.nextCursor() : null), durability)
+              && continues;
+        };
+    return read(
+            cursorAtEndOf(from.plus(-1)),
+            (page, durability) -> {
+              page.items().forEach(order -> earlier.add(order.id()));
+              return false;
+            })
+        .thenCompose(done -> read(cursor, cutting));
   }
 
   private static List<Order> atMost(int most, List<Order> orders) {

@@ -24,6 +24,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * The reporting endpoints: searching and exporting past orders, sales totals (takings), and
@@ -44,7 +45,7 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
 
   public void addTo(Router router) {
     router
-        .bind("searchRestaurantOrders", this::search, "q", "to", "cursor")
+        .bind("searchRestaurantOrders", this::search, "q", "from", "to", "cursor")
         .bind("exportRestaurantOrders", this::export, "from", "to")
         .bind("getTakings", this::takings, "from", "to")
         .bind("getReceipt", calls.endpoint(TakingsApi::receipt));
@@ -88,11 +89,16 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
   private CompletableFuture<Reply> search(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     String typed = parameters.text("q").orElse("").strip();
-    if (typed.length() < 2) {
+    BusinessDay from = day(parameters, "from", null);
+    boolean wantsAll = from != null && parameters.text("q").isEmpty();
+    if (typed.length() < 2 && !wantsAll) {
       throw QueryParameters.refusal(
           "q must have at least 2 characters: a number, name, phone or dish.");
     }
-    OrderSearch wanted = new OrderSearch(typed);
+    Predicate<Order> wanted = wantsAll ? any -> true : new OrderSearch(typed);
+    if (from != null && day(parameters, "to", from).date().isBefore(from.date())) {
+      throw QueryParameters.refusal("'to' must not be before 'from'.");
+    }
     String cursor = Paging.cursor(parameters);
     String start =
         cursor == null && parameters.text("to").isPresent()
@@ -104,20 +110,20 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
         call -> {
           CallerPermissions.requireAccount(call);
           MatchCollector found = new MatchCollector(wanted);
-          return new PastOrders(call, restaurantId)
-              .read(start, found)
+          PastOrders orders = new PastOrders(call, restaurantId);
+          return (from == null ? orders.read(start, found) : orders.readSince(from, start, found))
               .thenApply(done -> Reply.json(200, new OrderResponse.Page(found.items, found.next)));
         });
   }
 
   /** Collects matches until a page is full, or enough orders were searched. */
   private static final class MatchCollector implements PastOrders.Reader {
-    private final OrderSearch wanted;
+    private final Predicate<Order> wanted;
     private final List<OrderResponse> items = new ArrayList<>();
     private String next;
     private int searched;
 
-    MatchCollector(OrderSearch wanted) {
+    MatchCollector(Predicate<Order> wanted) {
       this.wanted = wanted;
     }
 

@@ -12,6 +12,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import okhttp3.Response;
@@ -43,7 +44,11 @@ class TakingsApiTest {
   }
 
   private List<String> search(String text) {
-    HttpAnswer found = frontEnd.get(RESTAURANT + "/orders/search?q=" + text, owner);
+    return list("q=" + text);
+  }
+
+  private List<String> list(String query) {
+    HttpAnswer found = frontEnd.get(RESTAURANT + "/orders/search?" + query, owner);
     List<String> ids = new ArrayList<>();
     for (JsonNode order : found.json().path("items")) {
       ids.add(order.path("id").asText());
@@ -84,6 +89,24 @@ class TakingsApiTest {
     assertThat(search("ann&to=" + today.plus(-1).date())).isEmpty();
     assertThat(frontEnd.get(RESTAURANT + "/orders/search?q=ann&to=soon", owner).refusal())
         .isEqualTo("400 PARAMETER_INVALID");
+  }
+
+  @Test
+  void the_orders_of_a_period_are_listed_without_a_search_text() {
+    String first = place("Ann", "07700 900123", "");
+    BusinessDay day = BusinessDay.at(frontEnd.nowMillis());
+    frontEnd.setClock(frontEnd.nowMillis() + Duration.ofDays(1).toMillis());
+    owner = new String[] {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
+    String second = place("Bob", "07700 900124", "");
+    String path = RESTAURANT + "/orders/search";
+
+    assertThat(list("from=" + day.date())).containsExactly(second, first);
+    assertThat(search("ann&from=" + day.date())).containsExactly(first);
+    assertThat(list("from=" + day.date() + "&to=" + day.date())).containsExactly(first);
+    assertThat(list("from=" + day.plus(1).date())).containsExactly(second);
+    assertThat(frontEnd.get(path + "?from=2026-12-02&to=2026-12-01", owner).refusal())
+        .isEqualTo("400 PARAMETER_INVALID");
+    assertThat(frontEnd.get(path, owner).refusal()).isEqualTo("400 PARAMETER_INVALID");
   }
 
   @Test

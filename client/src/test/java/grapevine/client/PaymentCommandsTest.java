@@ -165,9 +165,9 @@ class PaymentCommandsTest extends ClientTestBase {
     assertThat(client.runFirst("takings", "r-1")).isZero();
 
     assertThat(client.out)
-        .containsSubsequence("1 in cash", "10.00", "2 at the door, method unknown", "20.00")
-        .containsSubsequence("Refunded to cards", "1.00", "Left", "29.00", "1.00 less")
-        .containsSubsequence("To hand in", "Dev", "10.00", "0.00", "7.00");
+        .containsSubsequence("1 in cash", "10.00", "2 at the door, method not recorded", "20.00")
+        .containsSubsequence("Refunded to cards", "1.00", "Money received", "29.00", "1.00 less")
+        .containsSubsequence("Collected by drivers", "Dev", "10.00", "0.00", "7.00");
   }
 
   private static String order(String status, String fields) {

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Test;
 
 /** The lines of the takings report add up to its total. */
 class TakingsPartsTest extends ClientTestBase {
-  private void show(String serviceFees) {
+  private void show(String fields) {
     String takings =
         """
         {"from":"2026-12-01","to":"2026-12-01","orders":2,"totalPence":9139,"tipPence":150,%s\
         "deliveryFeePence":200,"discountPence":500,"services":[],"dishes":[]}""";
-    client.respond(takings.formatted(serviceFees));
+    client.respond(takings.formatted(fields));
     assertThat(client.runFirst("takings", "r-1")).isZero();
   }
 
@@ -42,6 +42,22 @@ class TakingsPartsTest extends ClientTestBase {
     assertThat(client.out)
         .containsSubsequence(
             "after refunds", "15.35", "13.5%", "11.35", "10.00", "1.35", "No stated rate", "2.50");
+  }
+
+  @Test
+  void the_ledger_comes_first_with_the_till_the_drivers_and_each_rate() {
+    show(
+        """
+        "ledger":{"cashInTillPence":2000,"drivers":[{"id":"dev","name":"Dev","owesPence":700}],\
+        "totals":{"grossPence":1385,"taxPence":135,"unratedPence":100,"tipPence":150,\
+        "rates":[{"rate":13.5,"grossPence":1135,"netPence":1000,"taxPence":135}]},\
+        "days":[{"day":"2026-11-30"},{"day":"2026-12-01","cashInTillPence":2000,\
+        "cashedUpAt":"2026-12-01T23:00:00Z","countedCashPence":1950}]},""");
+    assertThat(client.out)
+        .containsSubsequence("Net takings", "13.85", "Cash in the till", "20.00", "Owed by Dev", "7.00")
+        .contains("2026-12-01 is cashed up. The till was \u00a30.50 short.")
+        .doesNotContain("2026-11-30")
+        .containsSubsequence("Total VAT", "1.35", "2 completed orders");
   }
 
   @Test

@@ -29,12 +29,16 @@ public final class TakingsText {
       CashFlow money,
       Ledger ledger) {}
 
-  private record Ledger(Totals totals) {}
+  private record Ledger(Totals totals, long cashInTillPence, List<Debt> drivers, List<Day> days) {}
 
   private record Totals(
       long grossPence, long taxPence, List<ByRate> rates, long unratedPence, long tipPence) {}
 
   private record ByRate(String rate, long grossPence, long netPence, long taxPence) {}
+
+  private record Debt(String name, long owesPence) {}
+
+  private record Day(String day, long cashInTillPence, String cashedUpAt, Long countedCashPence) {}
 
   private record CashFlow(
       List<ByPaymentMethod> ways,
@@ -63,6 +67,9 @@ public final class TakingsText {
     String from = takings.from();
     String to = takings.to();
     lines.add(screen.bold(from.equals(to) ? from : from + " to " + to));
+    if (takings.ledger() != null) {
+      lines.addAll(ledger(screen, takings.ledger()));
+    }
     lines.add(
         screen.bill(takings.orders() + " completed orders", screen.money(takings.totalPence())));
     for (ByService service : takings.services()) {
@@ -70,10 +77,7 @@ public final class TakingsText {
       lines.add(screen.bill(service.orders() + " by " + name, screen.money(service.totalPence())));
     }
     lines.addAll(parts(screen, takings));
-    lines.add("%d not finished, %d lost".formatted(takings.open(), takings.lost()));
-    if (takings.ledger() != null) {
-      lines.addAll(afterRefunds(screen, takings.ledger().totals()));
-    }
+    lines.add("%d still open, %d not completed".formatted(takings.open(), takings.lost()));
     if (takings.money() != null) {
       lines.addAll(cashBook(screen, takings.money(), takings.totalPence()));
       lines.addAll(drivers(screen, takings.money().drivers()));
@@ -83,6 +87,34 @@ public final class TakingsText {
       lines.addAll(dishes(screen, takings.dishes()));
     }
     return lines;
+  }
+
+  private static List<String> ledger(Screen screen, Ledger ledger) {
+    List<String> lines = new ArrayList<>();
+    lines.add(screen.bill("Net takings after refunds", screen.money(ledger.totals().grossPence())));
+    lines.add(screen.bill("Cash in the till", screen.money(ledger.cashInTillPence())));
+    for (Debt debt : ledger.drivers()) {
+      String name = debt.name().isEmpty() ? "an unknown driver" : debt.name();
+      QuoteText.addAmount(lines, screen, "Owed by " + name, debt.owesPence());
+    }
+    for (Day day : ledger.days()) {
+      if (!day.cashedUpAt().isEmpty()) {
+        lines.add(day.day() + " is cashed up." + difference(screen, day));
+      }
+    }
+    lines.addAll(vat(screen, ledger.totals()));
+    lines.add("");
+    return lines;
+  }
+
+  private static String difference(Screen screen, Day day) {
+    if (day.countedCashPence() == null) {
+      return "";
+    }
+    long over = day.countedCashPence() - day.cashInTillPence();
+    return over == 0
+        ? " The till was correct."
+        : " The till was %s %s.".formatted(screen.money(Math.abs(over)), over < 0 ? "short" : "over");
   }
 
   /** They give the total. The table of dishes cannot: it has only those that were sold most. */
@@ -95,7 +127,7 @@ public final class TakingsText {
     long dishes = takings.totalPence() + vouchers - delivery - service - tips;
 
     List<String> lines = new ArrayList<>();
-    lines.add("The total is made up of:");
+    lines.add("Breakdown:");
     lines.add(screen.bill(hasFees ? "Dishes" : "Dishes and service fees", screen.money(dishes)));
     lines.add(screen.bill("Delivery fees", screen.money(delivery)));
     if (service > 0) {
@@ -106,13 +138,11 @@ public final class TakingsText {
     return lines;
   }
 
-  private static List<String> afterRefunds(Screen screen, Totals totals) {
-    List<String> lines = new ArrayList<>();
-    lines.add("");
-    lines.add(screen.bill("Takings after refunds", screen.money(totals.grossPence())));
+  private static List<String> vat(Screen screen, Totals totals) {
     if (totals.rates().isEmpty()) {
-      return lines;
+      return List.of();
     }
+    List<String> lines = new ArrayList<>(List.of(""));
     Table table =
         new Table(Column.flexible("Rate"), Column.right("Gross"), Column.right("Net"), Column.right("VAT"));
     for (ByRate part : totals.rates()) {
@@ -137,17 +167,17 @@ public final class TakingsText {
     for (ByPaymentMethod part : paid.ways()) {
       String way =
           part.way().equals("AT_DOOR")
-              ? "at the door, method unknown"
+              ? "at the door, method not recorded"
               : PaymentText.methodText(part.way());
       lines.add(screen.bill(part.orders() + " " + way, screen.money(part.totalPence())));
     }
     QuoteText.addAmount(lines, screen, "Refunded to cards", -paid.toCardsPence());
-    QuoteText.addAmount(lines, screen, "Refunded by hand", -paid.byHandPence());
-    lines.add(screen.bill("Left", screen.money(paid.leftPence())));
+    QuoteText.addAmount(lines, screen, "Refunded manually", -paid.byHandPence());
+    lines.add(screen.bill("Money received", screen.money(paid.leftPence())));
     long more = paid.leftPence() - totalPence;
     if (more != 0) {
       lines.add(
-          "The amount left is %s %s than the completed orders."
+          "The money received is %s %s than the completed orders."
               .formatted(screen.money(Math.abs(more)), more > 0 ? "more" : "less"));
     }
     QuoteText.addAmount(lines, screen, "Refunds in progress", paid.underWayPence());
@@ -166,21 +196,21 @@ public final class TakingsText {
             Column.flexible("Driver"),
             Column.right("Cash"),
             Column.right("Card"),
-            Column.right("Not stated"));
+            Column.right("Not recorded"));
     for (Driver driver : drivers.stream().sorted(Comparator.comparing(Driver::name)).toList()) {
       table.row(
-          driver.name().isEmpty() ? "Not known" : driver.name(),
+          driver.name().isEmpty() ? "Unknown driver" : driver.name(),
           screen.money(driver.cashPence()),
           screen.money(driver.cardPence()),
           screen.money(driver.notStatedPence()));
     }
-    List<String> lines = new ArrayList<>(List.of("", "To hand in, with tips and fees:"));
+    List<String> lines = new ArrayList<>(List.of("", "Collected by drivers, with tips and fees:"));
     lines.addAll(table.lines(screen.width()));
     return lines;
   }
 
   private static List<String> dishes(Screen screen, List<DishSales> dishes) {
-    Table table = new Table(Column.flexible("Dish"), Column.right("Sold"), Column.right("Sum"));
+    Table table = new Table(Column.flexible("Dish"), Column.right("Sold"), Column.right("Amount"));
     for (DishSales dish : dishes) {
       table.row(
           OrderText.dish(dish.name(), dish.heading()),

@@ -29,7 +29,8 @@ import {openingOf} from './shared/opening.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
 import {shopView} from './shops/kitchen-shop.js';
-import {ledgerView} from './takings/ledger.js';
+import {historyView} from './takings/history.js';
+import {moneyView} from './takings/money.js';
 import {vouchersView} from './vouchers/vouchers.js';
 import {webhooksView} from './webhooks/webhooks.js';
 
@@ -38,6 +39,8 @@ const main = document.getElementById('main');
 const VIEWS = new Map([
   ['inbox', {tab: 'Orders', needs: 'COOK', show: withCasesNotice(inboxView)}],
   ['telephone', {tab: 'Telephone', needs: 'COOK', show: telephoneView}],
+  ['ledger', {tab: 'History', needs: 'COOK', show: historyView}],
+  ['money', {tab: 'Money', needs: 'MANAGE', show: moneyView}],
   ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
@@ -52,7 +55,6 @@ const VIEWS = new Map([
   ['vat', {tab: 'VAT', needs: 'MANAGE', show: vatView}],
   ['staff', {tab: 'Staff', needs: 'OWN', show: staffView}],
   ['webhooks', {tab: 'Webhooks', needs: 'OWN', show: webhooksView}],
-  ['ledger', {tab: 'History', needs: 'COOK', show: ledgerView}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */

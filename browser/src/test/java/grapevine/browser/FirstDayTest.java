@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,13 +41,11 @@ class FirstDayTest {
 
     customer.awaitText("#status", "Completed");
     owner.awaitGone(Workers.card(order));
-    owner.click("#views a[href*=ledger]");
+    owner.click("#views a[href*=money]");
     // The day may have ended since the order was placed.
-    owner.run(
-        "document.querySelector('#from').value = arguments[0]",
-        LocalDate.parse(owner.property("#from", "value")).minusDays(1).toString());
-    owner.click("//button[.='Show']");
-    owner.awaitText("#takings", "Completed orders 1 \u00a310.00");
+    owner.click("//button[.='Last 7 days']");
+    owner.awaitText(".headline", "1 completed order");
+    owner.awaitText("#net-takings", "\u00a310.00");
     assertThat(owner.complaints()).isEmpty();
     assertThat(driver.complaints()).isEmpty();
     // The customer's page asks where the postcode is, which is not known here.

@@ -227,8 +227,9 @@ class KitchenBoardTest {
       Workers.move(home, order, command, owner);
     }
     openBoard(Browser.PHONE);
-    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
+    Workers.openMoney(browser, home);
     browser.awaitText("#takings", "1 order still open");
+    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
     browser.type("#find", "0191 496 0000", Keys.ENTER);
     browser.click("#found " + Workers.press(order, "open"));
     browser.awaitText("[data-opened]", "1 North Road");

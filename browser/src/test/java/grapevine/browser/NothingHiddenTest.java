@@ -160,11 +160,7 @@ class NothingHiddenTest {
     JsonNode paid = Workers.seen(home, order, owner);
     assertThat(paid.path("serviceFeePence").asLong()).isPositive();
     openBoard();
-    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
-    // The day may have ended since the order was placed.
-    browser.find("#parts");
-    browser.run(
-        "const from = document.querySelector('#from'); from.stepDown(); from.form.querySelector('.main').click()");
+    Workers.openMoney(browser, home);
     browser.awaitText("#takings", "Deliveries");
     Object shown =
         browser.run(

@@ -52,9 +52,9 @@ class ReceiptPageTest {
     browser.awaitText("#vat-planned", "13.5%: Service fee");
 
     String order = deliveredInCash(home);
-    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
+    Workers.openMoney(browser, home);
     browser.awaitText("#ways", "Paid in cash");
-    browser.awaitText("#hand-in", "Dev (1)");
+    browser.awaitText("#hand-in", "Dev Owes");
     Workers.look(browser, "takings");
 
     browser.visit(home + "/receipt#" + order);
@@ -81,10 +81,9 @@ class ReceiptPageTest {
     String difference =
         PayOnlineTest.pounds(collectedPence - corrected.path("totalPence").asLong());
 
-    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
+    Workers.openMoney(browser, home);
     browser.awaitText("#refunds", "Refund " + difference);
-    browser.type("#find", "Ada", Keys.ENTER);
-    browser.click("#found [data-do=open]");
+    browser.click("#orders [data-do=open]");
     browser.awaitText(".money-trouble", "Refund the customer " + difference);
     browser.click(Workers.pressOpened(order, "refund"));
     browser.click(Workers.pressOpened(order, "refund-difference"));
@@ -92,9 +91,10 @@ class ReceiptPageTest {
     browser.awaitText(".refunds", "Refund of " + difference);
     browser.click(Workers.pressOpened(order, "close"));
     browser.awaitText(
-        "#found",
+        "#orders",
         PayOnlineTest.pounds(collectedPence) + " paid \u00b7 " + difference + " refunded");
-    browser.awaitText("#ways", "Refunded manually");
+    browser.awaitText(
+        "#ways", "Paid in cash " + PayOnlineTest.pounds(corrected.path("totalPence").asLong()));
     assertThat(browser.count("#refunds p")).isZero();
     browser.picture("cash-book");
 

@@ -48,7 +48,7 @@ class StaffPageTest {
     browser.find("[data-column=Accepted] " + Workers.card(order));
     assertThat(tabs())
         .contains("Orders", "Telephone", "Menu", "Hours", "Reviews", "History")
-        .doesNotContain("Delivery", "Vouchers", "Profile", "Staff");
+        .doesNotContain("Money", "Delivery", "Vouchers", "Profile", "Staff");
     view("menu");
     browser.find("[data-stock]");
     assertThat(browser.count("[data-price], #new-dish, #from-file, .dishes a")).isZero();

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.BusinessDay;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -189,6 +191,14 @@ final class Workers {
     browser.type("input[name=password]", PASSWORD);
     browser.click("form.login button.main");
     browser.awaitText(".who", name);
+  }
+
+  /** Shows yesterday and today, because a day can end during a test. */
+  static void openMoney(Browser browser, String frontEnd) {
+    LocalDate today = BusinessDay.at(System.currentTimeMillis()).date();
+    browser.visit(
+        "%s/kitchen#/money/%s?from=%s&to=%s"
+            .formatted(frontEnd, Customer.RESTAURANT, today.minusDays(1), today));
   }
 
   /** Checks that the view is accessible, in light and dark, and no wider than the screen. */

@@ -26,7 +26,7 @@ const minutesFromNow = minutes => new Date(Date.now() + minutes * MINUTE_MILLIS)
 /**
  * Opens an order.
  *
- * @return {id, show(order), order(): as it is shown, closed: a promise}
+ * @return {id, show(order), order(): as it is shown, startRefund(), closed: a promise}
  */
 export function openOrder(first, minutes) {
   const leaving = new AbortController();
@@ -87,7 +87,7 @@ export function openOrder(first, minutes) {
       button('Print bag ticket', () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
     talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
-  return {id: first.id, show, order: () => now, closed};
+  return {id: first.id, show, order: () => now, startRefund: () => refunds.start(), closed};
 }
 
 function content(order) {

@@ -1,9 +1,9 @@
 // An order's refunds: the list that everyone sees, and the form that owners and operators use to issue one.
 
 import {penceOf, pounds} from '../shared/amounts.js';
-import {newKey, post} from '../shared/api.js';
-import {button, collapsible, complaint, confirmed, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
-import {money, when} from '../shared/format.js';
+import {get, newKey, post} from '../shared/api.js';
+import {button, collapsible, complaint, confirmed, field, fill, h, notice, select, submitted, unlessBusy} from '../shared/dom.js';
+import {dishName, money, typed as typedText, when} from '../shared/format.js';
 import {collected, overpaid, refundedPence} from './due.js';
 
 const STATES = {
@@ -15,6 +15,7 @@ const STATES = {
   BY_HAND: 'refunded directly by the restaurant',
 };
 const REASON_CHARS_MAX = 500;
+const NOTES_PATIENCE_MILLIS = 2_000;
 
 /** @param after (refund) => what stands below it */
 export function refundList(order, after = () => null) {
@@ -34,7 +35,15 @@ export function refundsInBrief(order) {
   return back.length === 0 ? '' : [...said([[takenPence, 'paid online'], [collected(order), 'paid']]), ...back].join(' · ');
 }
 
-export const receiptLink = order => order.status === 'COMPLETED' && h('a', {href: `/receipt#${encodeURIComponent(order.id)}`, class: 'receipt-link'}, 'Receipt');
+/** An order that was refunded has a receipt too, which leads to its credit notes. */
+export const receiptLink = order => (order.status === 'COMPLETED' || order.payment?.refunds?.length > 0)
+  && h('a', {href: `/receipt#${encodeURIComponent(order.id)}`, class: 'receipt-link'}, 'Receipt');
+
+/** @param note a credit note, or the ledger entry of a refund */
+export const creditNoteLink = ({orderId, refundId, number}) =>
+  h('a', {href: `/receipt#${encodeURIComponent(orderId)}/${encodeURIComponent(refundId)}`, class: 'credit-note-link'}, 'Credit note', number && ` ${number}`);
+
+export const creditNotesOf = (orderId, options) => get(`/v1/orders/${encodeURIComponent(orderId)}/credit-notes`, options);
 
 /** What can still be given back, and whether Stripe does that. The cluster has the last word. */
 function refundable(order) {
@@ -43,8 +52,10 @@ function refundable(order) {
   return {isOnline, leftPence: (isOnline ? onlinePence : collected(order)) - refundedPence(order), overpaidPence: overpaid(order)};
 }
 
+export const isRefundable = order => refundable(order).leftPence > 0;
+
 /**
- * Returns an element with show(order).
+ * Returns an element with show(order), and start(), which opens the form.
  *
  * @param changed is called with the order after each change made here
  */
@@ -52,7 +63,7 @@ export function refundPanel(orderId, changed) {
   const path = `/v1/orders/${encodeURIComponent(orderId)}/refunds`;
   const list = h('div');
   const said = h('div', {'aria-live': 'assertive'});
-  const form = refundForm(path, said, changed);
+  const form = refundForm(path, said, changed, () => loadNotes());
   const element = h('div', {class: 'refunding'}, list, form, said);
   const repaid = refund => {
     const key = newKey();
@@ -63,26 +74,80 @@ export function refundPanel(orderId, changed) {
       }
     }, {class: 'quiet', 'data-do': 'repaid'});
   };
+  let now = null;
   let shown = '';
+  let loads = 0;
+  /** Below feature level 7 there are no credit notes, and a refund can only be by amount. */
+  const loadNotes = async () => {
+    const turn = ++loads;
+    const notes = await creditNotesOf(orderId, {patience: NOTES_PATIENCE_MILLIS}).catch(() => null);
+    if (turn === loads) {
+      list.querySelectorAll('[data-refund-id]').forEach(place =>
+        fill(place, notes?.items.filter(note => note.refundId === place.dataset.refundId).map(creditNoteLink)));
+      // While the customer has overpaid, a refund repays that first, so it cannot be for items.
+      form.offer(notes?.overpaidPence === 0 ? notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})) : []);
+    }
+  };
   element.show = order => {
-    const refunds = JSON.stringify(order.payment?.refunds ?? []);
+    now = order;
+    const refunds = JSON.stringify([order.payment?.refunds ?? [], order.totalPence, order.status]);
     if (shown !== refunds) {
       shown = refunds;
-      const all = refundList(order, repaid);
+      const all = refundList(order, refund => [h('p', {class: 'small', 'data-refund-id': refund.id}), repaid(refund)]);
       fill(list, all && order.payment.takenPence > 0 && h('p', {}, `Paid online: ${money(order.payment.takenPence)}.`), all);
+      (all || form.isOpen()) && loadNotes();
     }
     form.show(refundable(order));
   };
+  element.start = form.start;
   return element;
 }
 
-function refundForm(path, said, changed) {
+/**
+ * The items that a refund is for. Returns a fieldset with offer(lines), chosen(): the lines of a request, and clear().
+ *
+ * @param priced is called with the price of the chosen items
+ */
+function itemChoice(priced) {
+  const element = h('fieldset', {hidden: true});
+  let rows = [];
+  let offered = '[]';
+  const price = () => priced(rows.reduce((sum, {pence, quantity, input}) => sum + Math.round(pence * Number(input.value) / quantity), 0));
+  element.offer = lines => {
+    if (offered === JSON.stringify(lines)) {
+      return;
+    }
+    offered = JSON.stringify(lines);
+    // The amount of the earlier choice may be wrong now.
+    element.chosen().length > 0 && priced(0);
+    rows = lines.map(({line, quantity, pence, dish}) => {
+      const counts = Array.from({length: quantity + 1}, (_, count) => [String(count), count]);
+      const choice = select([dishName(dish), dish.choices.length > 0 && ` (${dish.choices.map(typedText).join(', ')})`,
+        h('span', {class: 'soft'}, ` · ${money(Math.round(pence / quantity))}${quantity > 1 ? ' each' : ''}`)], counts, '0', price, {'data-refund-line': line});
+      choice.classList.add('refund-line');
+      return {line, quantity, pence, choice, input: choice.input};
+    });
+    fill(element, h('legend', {}, 'Items to refund (optional)'), rows.map(row => row.choice)).hidden = rows.length === 0;
+  };
+  element.chosen = () => rows.map(({line, input}) => ({line, quantity: Number(input.value)})).filter(each => each.quantity > 0);
+  element.clear = () => rows.forEach(({input}) => (input.value = '0'));
+  return element;
+}
+
+/** @param loadItems asks what can be refunded now, and passes it to offer(lines) */
+function refundForm(path, said, changed, loadItems) {
   const amount = field('Refund amount (£)', {'data-refund': 'amount', ...pounds(undefined, {minPence: 1})});
   const why = field('Reason (shown to the customer)', {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
-  const offer = (name, pence) => button('', () => {
-    amount.input.value = (pence() / 100).toFixed(2);
+  const setAmount = pence => {
+    amount.input.value = pence > 0 ? (pence / 100).toFixed(2) : '';
     amount.input.dispatchEvent(new Event('change'));
     amount.say('');
+  };
+  const items = itemChoice(setAmount);
+  amount.input.addEventListener('input', items.clear);
+  const offer = (name, pence) => button('', () => {
+    items.clear();
+    setAmount(pence());
     why.input.focus();
   }, {class: 'quiet', 'data-do': name});
   const difference = offer('refund-difference', () => overpaidPence);
@@ -97,14 +162,15 @@ function refundForm(path, said, changed) {
   let sent = null;
   const keep = request => {
     sent = request;
-    [amount.input, why.input, difference, all, back].forEach(each => (each.disabled = sent !== null));
+    [items, amount.input, why.input, difference, all, back].forEach(each => (each.disabled = sent !== null));
   };
   const typed = () => {
     amount.say(penceOf(amount) > leftPence ? `At most ${money(leftPence)} can be refunded.` : '');
     why.say(why.input.value.trim() ? '' : 'Enter a reason.');
     const wrong = form.querySelector('[aria-invalid]');
     wrong?.focus();
-    return wrong ? null : {key: newKey(), body: {pence: penceOf(amount), reason: why.input.value.trim()}, isOpen: false};
+    const what = items.chosen().length > 0 ? {lines: items.chosen()} : {pence: penceOf(amount)};
+    return wrong ? null : {key: newKey(), body: {...what, reason: why.input.value.trim()}, isOpen: false};
   };
   const send = async request => {
     keep(request);
@@ -112,6 +178,7 @@ function refundForm(path, said, changed) {
       const order = await post(path, request.body, {key: request.key, waiting: problem => (request.isOpen ||= problem.isOpen)});
       keep(null);
       amount.input.value = why.input.value = '';
+      items.clear();
       fill(said);
       turn(false);
       changed(order);
@@ -119,6 +186,8 @@ function refundForm(path, said, changed) {
       // A temporary refusal says nothing about earlier tries.
       request.isOpen = problem.isOpen || (request.isOpen && problem.retryable);
       keep(request.isOpen ? request : null);
+      // Another refund may have come first.
+      request.isOpen || loadItems();
       fill(said, notice('bad', h('p', {}, request.isOpen ? 'We could not confirm this refund. Try again: it will not be refunded twice.' : problem.message)));
     }
   };
@@ -127,9 +196,13 @@ function refundForm(path, said, changed) {
     if (request) {
       await send(request);
     }
-  }))}, how, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
+  }))}, how, items, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
   const {open, turn} = collapsible('Refund…', 'refund', form, amount.input);
   const element = h('div', {}, h('p', {class: 'actions'}, open), form);
+  open.addEventListener('click', loadItems);
+  element.start = () => open.click();
+  element.isOpen = () => !form.hidden;
+  element.offer = lines => sent === null && items.offer(lines);
   element.show = now => {
     ({leftPence, overpaidPence} = now);
     difference.hidden = overpaidPence === 0 || overpaidPence === leftPence;

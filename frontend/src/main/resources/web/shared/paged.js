@@ -28,3 +28,19 @@ export function paged(first, next, row, none) {
   show(first);
   return [list, foot];
 }
+
+/**
+ * Loads a list and shows it like `paged`, but only `size` items at a time. Empty pages are skipped.
+ *
+ * @param load (cursor) => a promise of a page; the cursor of the first page is undefined
+ */
+export async function inSteps(size, load, row, none) {
+  const next = async page => {
+    while (page.items.length === 0 && page.nextCursor) {
+      page = await load(page.nextCursor);
+    }
+    const rest = {items: page.items.slice(size), nextCursor: page.nextCursor};
+    return {items: page.items.slice(0, size), nextCursor: rest.items.length > 0 || rest.nextCursor ? rest : null};
+  };
+  return paged(await next(await load()), next, row, none);
+}

@@ -1,8 +1,9 @@
-// Renders a receipt for the screen and for printing. It needs receipt.css.
+// Renders a receipt or a credit note for the screen and for printing. It needs receipt.css.
 
 import {button, h} from '../shared/dom.js';
 import {dishName, fullDate, money, statusText, typed} from '../shared/format.js';
 import {METHOD_LABELS} from './methods.js';
+import {vatTable} from './tables.js';
 
 const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
 const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded directly by the restaurant', FAILED: 'Refund failed, still owed'};
@@ -19,13 +20,31 @@ export function receiptPaper(receipt, heading = 'h1') {
     h(heading, {}, TITLES[receipt.kind]), head(receipt), goods(receipt),
     h('div', {class: 'closing'}, sums(receipt), h('div', {}, vat(receipt), paid(receipt))),
     h('div', {id: 'notes', class: 'small'}, receipt.notes.map(note => h('p', {}, note))),
-    h('p', {class: 'actions'}, button('Print', () => window.print(), {class: 'main', id: 'print'})));
+    actions());
 }
 
-const head = ({seller, number, orderId, placedAt, suppliedAt, status}) => h('div', {class: 'head'},
-  h('div', {id: 'seller'}, h('p', {}, h('strong', {}, h('bdi', {}, seller.name))),
-    seller.address && h('p', {class: 'typed'}, seller.address),
-    seller.vatNumber && h('p', {}, `VAT number ${seller.vatNumber}`)),
+/** @param back a link to the receipt */
+export function creditNotePaper(note, receipt, back) {
+  document.documentElement.classList.toggle('long', note.lines.length > ROWS_IN_LARGE_PRINT);
+  return h('article', {class: 'receipt'}, h('h1', {}, 'Credit note'),
+    h('div', {class: 'head'}, sellerOf(note), h('div', {}, h('p', {}, `Credit note ${note.number}`), h('p', {}, `Issued ${fullDate(note.at)}`),
+      h('p', {}, `For order ${receipt.number}, placed ${fullDate(receipt.placedAt)}`), h('p', {class: 'soft small'}, note.orderId))),
+    note.reason && h('p', {class: 'typed'}, 'Reason: ', h('bdi', {}, note.reason)),
+    note.lines.length > 0 && h('table', {id: 'goods'}, h('thead', {}, h('tr', {}, h('th', {}, 'Items refunded'))),
+      h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, `${line.quantity} × ${dishName(line)}`))))),
+    note.rates.length > 0 && vatTable(note),
+    h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence > 0 && sum('Overpayment returned, outside VAT', note.overpaidPence),
+      sum('Total credited', note.totalPence, {class: 'total'}))),
+    h('p', {}, `${REFUNDS[note.state] ?? 'Refund on its way'}.`), actions(back));
+}
+
+const actions = other => h('p', {class: 'actions'}, button('Print', () => window.print(), {class: 'main', id: 'print'}), other);
+
+const sellerOf = ({seller}) => h('div', {id: 'seller'}, h('p', {}, h('strong', {}, h('bdi', {}, seller.name))),
+  seller.address && h('p', {class: 'typed'}, seller.address),
+  seller.vatNumber && h('p', {}, `VAT number ${seller.vatNumber}`));
+
+const head = ({seller, number, orderId, placedAt, suppliedAt, status}) => h('div', {class: 'head'}, sellerOf({seller}),
   h('div', {}, h('p', {}, `Order ${number}`), h('p', {class: 'soft small'}, orderId), h('p', {}, `Placed ${fullDate(placedAt)}`),
     h('p', {}, suppliedAt ? `Supplied ${fullDate(suppliedAt)}` : statusText(status))));
 
@@ -45,15 +64,13 @@ const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
     .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
   sum('Total', receipt.totalPence, {class: 'total'})));
 
-/** The API has one share for the tip and all that has no rate. The tip is outside VAT, so it gets a row of its own. */
-const shares = ({vat: all, tipPence}) => all.flatMap(share => share.percent !== undefined ? [share]
-  : [{grossPence: share.grossPence - tipPence}, {name: 'Tip', grossPence: tipPence}]).filter(share => share.grossPence > 0);
-
-const vat = receipt => receipt.vat.length > 0 && h('table', {id: 'vat'},
-  h('thead', {}, h('tr', {}, h('th', {}, 'VAT rate'), ['Net', 'VAT', 'Gross'].map(title => figure(title, 'th')))),
-  h('tbody', {}, shares(receipt).map(({name, percent, grossPence, vatPence}) => h('tr', {}, h('th', {scope: 'row'}, name ?? rate(percent)),
-    (percent === undefined ? ['', ''] : [money(grossPence - vatPence), money(vatPence)]).map(text => figure(text)),
-    figure(money(grossPence))))));
+/** The API has one share for the tip and all that has no rate. */
+const vat = ({vat: all, tipPence}) => all.length > 0 && vatTable({
+  rates: all.filter(share => share.percent !== undefined)
+    .map(({percent, grossPence, vatPence}) => ({rate: percent, grossPence, netPence: grossPence - vatPence, taxPence: vatPence})),
+  unratedPence: (all.find(share => share.percent === undefined)?.grossPence ?? tipPence) - tipPence,
+  tipPence,
+});
 
 const paid = receipt => receipt.paid.length + receipt.refunds.length > 0 && h('table', {id: 'paid'}, h('tbody', {},
   receipt.paid.map(({way, pence}) => sum(METHOD_LABELS[way], pence)),

@@ -66,7 +66,7 @@ class WebPagesTest {
           Map.entry("shops", Set.of("orders", "photos", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
-          Map.entry("takings", Set.of("orders", "payments")),
+          Map.entry("takings", Set.of("orders", "payments", "restaurants")),
           Map.entry("erasure", Set.of()),
           Map.entry("office", Set.of("erasure", "contacts", "orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),

@@ -1,0 +1,156 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.BusinessDay;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
+
+/** An owner closes a day on the kitchen's Money view, refunds a dish and prints its credit note. */
+class TakingsPageTest {
+  private static final Dimension TABLET = new Dimension(1024, 768);
+
+  /** Keeps the text of each file in {@code saved}, instead of downloading it. */
+  private static final String KEEPS_FILES =
+      """
+      window.saved = '';
+      URL.createObjectURL = file => (file.text().then(text => (saved = text)), '');
+      HTMLAnchorElement.prototype.click = () => {};
+      """;
+
+  /** Answers as a cluster below feature level 7 does. */
+  private static final String WITHOUT_LEDGER =
+      """
+      const json = Response.prototype.json;
+      Response.prototype.json = async function () { return {...await json.call(this), ledger: undefined}; };
+      """;
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private final String home = cluster.frontEnd(1);
+  private final String restaurant = home + "/v1/restaurants/" + Customer.RESTAURANT;
+  @AutoClose private final Browser browser = Browser.open(TABLET);
+
+  @Test
+  void from_the_drivers_cash_to_the_accountants_file() {
+    Workers.owner(home, "Olga");
+    Workers.employ(home, "Dev", "DRIVER");
+    JsonNode order = deliveredInCash(Workers.session(home, "Olga"));
+    long totalPence = order.path("totalPence").asLong();
+    long placedMillis = Instant.parse(order.path("placedAt").asText()).toEpochMilli();
+    Workers.logIn(browser, home + "/kitchen", "Olga");
+    browser.visit(
+        "%s/kitchen#/money/%s?from=%s"
+            .formatted(home, Customer.RESTAURANT, BusinessDay.at(placedMillis).date()));
+
+    browser.awaitText("#net-takings", PayOnlineTest.pounds(totalPence));
+    browser.awaitText("#vat", "20%");
+    browser.awaitTrue(
+        "[...document.querySelectorAll('#views a')].every(tab => tab.getBoundingClientRect().right <= innerWidth)");
+    Workers.look(browser, "a day");
+    browser.picture("money-day");
+    handInAndCashUp(totalPence);
+    browser.resize(Browser.PHONE);
+    Workers.look(browser, "a day that is cashed up");
+
+    refundOneDish(order.path("id").asText());
+    Workers.openMoney(browser, home);
+    download();
+    browser.run(WITHOUT_LEDGER);
+    browser.click("//button[.='Last 7 days']");
+    browser.awaitText("#ways", "Refunded manually");
+    assertThat(browser.count("#vat, .chart, #entries, [data-program]")).isZero();
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void handInAndCashUp(long totalPence) {
+    browser.awaitText("#hand-in", "Dev Owes " + PayOnlineTest.pounds(totalPence));
+    browser.type("#hand-in input", "5", Keys.ENTER);
+    browser.awaitText("#till", "£5.00");
+    browser.awaitText("#owed", PayOnlineTest.pounds(totalPence - 500));
+    browser.click("#hand-in [data-do=undo]");
+    browser.awaitText("#till", "£0.00");
+    browser.type("#hand-in input", "20", Keys.ENTER);
+    browser.awaitText("#till", "£20.00");
+
+    browser.type("#counted", "19,50", Keys.ENTER);
+    browser.awaitText("dialog", "The till is £0.50 short. Drivers still owe");
+    browser.click("dialog .main");
+    browser.awaitText("#cash-up-panel", "Counted £19.50 The till is £0.50 short.");
+
+    // The rest arrives late: the driver owes nothing, and the day keeps its totals.
+    browser.click("#hand-in .main");
+    browser.awaitText("#hand-in", "Owes nothing");
+    browser.awaitText("#adjustments", "Cash in the till +" + PayOnlineTest.pounds(totalPence - 2000));
+    assertThat(browser.text("#till")).contains("£20.00");
+    browser.click("#entries summary");
+    browser.awaitText("#entries", "Cash handed in");
+  }
+
+  private void refundOneDish(String order) {
+    String price = PayOnlineTest.pounds(Workers.dish(home).path("pricePence").asLong());
+    browser.click(Workers.press(order, "start-refund"));
+    browser.click("[data-refund-line='0'] option[value='1']");
+    assertThat("£" + browser.property("[data-refund=amount]", "value")).isEqualTo(price);
+    Workers.look(browser, "a refund by item");
+    browser.picture("refund-items");
+    browser.type("[data-refund=reason]", "Cold <b>", Keys.ENTER);
+    browser.click(".refunds .credit-note-link");
+
+    browser.awaitText("#sums", "Total credited " + price);
+    assertThat(browser.text("main")).contains("GB123456789", "Cold <b>", "1 × ", "20%");
+    Workers.look(browser, "credit note");
+    browser.picture("credit-note");
+    browser.click("//a[.='View receipt']");
+    browser.awaitText("#credit-notes", "-C1");
+  }
+
+  private void download() {
+    browser.find("#downloads");
+    browser.run(KEEPS_FILES);
+    browser.click("#download-takings");
+    browser.awaitTrue("saved.includes('VAT')");
+    browser.click("[data-program=Xero] summary");
+    browser.type("[data-program=Xero] [data-account=tipsAccount]", "Tips & 820", Keys.ENTER);
+    browser.awaitTrue("saved.includes('Tips & 820')");
+    browser.click("[data-program=QuickBooks] summary");
+    for (String account : List.of("sales", "vat", "tips", "cash")) {
+      browser.type("[data-program=QuickBooks] [data-account=" + account + "Account]", "My " + account);
+    }
+    browser.press(Keys.ENTER);
+    browser.awaitTrue("saved.includes('My cash')");
+    Workers.look(browser, "a period");
+  }
+
+  private JsonNode deliveredInCash(String[] owner) {
+    Customer.send(
+        "PUT",
+        restaurant + "/vat",
+        """
+        {"number":"GB123456789","address":"1 Elvet Bridge","rates":[{"of":"ALL_DISHES","percent":20}]}""",
+        owner);
+    String basket =
+        """
+        {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","paymentMethod":"CASH","tipPence":150,
+        "lines":[{"itemId":"%s","quantity":8}],"deliverTo":{"name":"Ada King","line1":"1 North Road"}}"""
+            .formatted(Customer.RESTAURANT, Customer.POSTCODE, Workers.dish(home).path("id").asText());
+    JsonNode order = Customer.post(home + "/v1/orders", basket, owner);
+    String id = order.path("id").asText();
+    List.of("accept", "prepare", "ready").forEach(step -> Workers.move(home, id, step, owner));
+    String[] driver = Workers.session(home, "Dev");
+    List.of("claim", "pick-up", "deliver").forEach(step -> Workers.move(home, id, step, driver));
+    return order;
+  }
+}

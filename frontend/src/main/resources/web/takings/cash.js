@@ -1,0 +1,111 @@
+// The cash of the Money view: what each driver owes and has handed in, and cashing up a day.
+
+import {saving} from '../restaurants/kitchen-form.js';
+import {penceOf, pounds} from '../shared/amounts.js';
+import {newKey, post} from '../shared/api.js';
+import {button, confirmed, field, h, trying} from '../shared/dom.js';
+import {money, plural, when} from '../shared/format.js';
+import {shortDay} from './periods.js';
+import {tableRow} from './tables.js';
+
+const PENCE_MAX = 10_000_000;
+
+const total = amounts => amounts.reduce((sum, pence) => sum + pence, 0);
+
+/**
+ * What each driver has collected and still owes, by name.
+ *
+ * @param entries those of the one day that is shown, else null. A day that is cashed up keeps its totals, so only its entries
+ *   show a later hand-in
+ */
+export function driversOf({money: received, ledger}, entries) {
+  const collectors = received?.drivers ?? [];
+  const handIns = (entries ?? []).filter(entry => entry.kind === 'CASH_HANDED_IN').map(entry => entry.amounts.payments.find(paid => paid.driverId));
+  const ids = new Set([...collectors.map(each => each.id), ...(entries ? handIns.map(each => each.driverId) : (ledger?.drivers ?? []).map(each => each.id))]);
+  return [...ids].map(id => {
+    const booked = ledger?.drivers.find(each => each.id === id);
+    const driver = {id, name: booked?.name, orders: 0, cashPence: 0, cardPence: 0, notStatedPence: 0, ...collectors.find(each => each.id === id)};
+    const handedIn = withoutUndone(handIns.filter(each => each.driverId === id).map(each => -each.pence));
+    // The ledger counts the cash of an unknown driver as being in the till.
+    const owesPence = !ledger ? driver.cashPence : entries && id ? driver.cashPence - total(handedIn) : booked?.owesPence ?? 0;
+    return {...driver, name: driver.name ?? 'Unknown driver', handedIn, owesPence, atMostPence: owesPence + (id ? driver.notStatedPence : 0)};
+  }).sort((one, other) => one.name.localeCompare(other.name));
+}
+
+/** A negative hand-in undoes one of the same amount. */
+function withoutUndone(amounts) {
+  const left = [];
+  for (const pence of amounts) {
+    const opposite = left.indexOf(-pence);
+    opposite < 0 ? left.push(pence) : left.splice(opposite, 1);
+  }
+  return left;
+}
+
+export const owedByDrivers = drivers => total(drivers.map(driver => Math.max(0, driver.owesPence)));
+
+/** @param day {path, day, read(), changed(focusId)} if hand-ins can be recorded, else null */
+export const driversPanel = (drivers, day, hint) => drivers.length > 0 && h('section', {class: 'panel', id: 'hand-in'},
+  h('h2', {id: 'drivers-title', tabindex: -1}, 'Drivers'), h('p', {class: 'soft small'}, 'Amounts include tips and fees. ', hint),
+  h('ul', {class: 'plain'}, drivers.map((driver, index) => h('li', {class: 'driver', 'data-driver': driver.id},
+    h('div', {class: 'row'}, h('h3', {}, h('bdi', {}, driver.name)), balance(driver)),
+    h('p', {class: 'soft small'}, [plural(driver.orders, 'delivery', 'deliveries'),
+      ...[[driver.cashPence, 'in cash'], [driver.cardPence, 'by card'], [driver.notStatedPence, 'with no method recorded']]
+        .filter(([pence]) => pence > 0).map(([pence, how]) => `${money(pence)} ${how}`)].join(' · ')),
+    day && driver.id && handInControls(driver, index, day)))));
+
+const balance = ({owesPence, atMostPence}) => atMostPence === 0 ? h('span', {class: 'tag good'}, 'Owes nothing')
+  : h('span', {class: 'tag warn'}, atMostPence < 0 ? `Handed in ${money(-atMostPence)} too much` : `Owes ${atMostPence > owesPence ? 'up to ' : ''}${money(atMostPence)}`);
+
+function handInControls(driver, index, {path, day, changed}) {
+  const record = async (pence, key) => {
+    await post(`${path}/hand-ins`, {driverId: driver.id, pence, day}, {key});
+    await changed('drivers-title');
+  };
+  const said = h('div');
+  const recorded = pence => {
+    const key = newKey();
+    return h('p', {class: 'handed-in'}, h('span', {'data-icon': 'check'}, pence > 0 ? `Handed in ${money(pence)}` : `Took back ${money(-pence)}`),
+      button('Undo', () => trying(said, () => record(-pence, key)), {class: 'quiet', 'data-do': 'undo', 'aria-label': `Undo ${money(pence)} from ${driver.name}`}));
+  };
+  const cash = field('Cash handed in (£)', pounds(driver.owesPence > 0 ? driver.owesPence : undefined, {minPence: 1, maxPence: PENCE_MAX}));
+  const form = saving({id: `hand-in-${index}`, label: 'Record', read: () => penceOf(cash), save: record}, cash);
+  form.className = 'cash-form';
+  return [driver.handedIn.map(recorded), said, driver.atMostPence > 0 && form];
+}
+
+const differenceText = pence => pence === 0 ? 'The till is correct.' : `The till is ${money(Math.abs(pence))} ${pence < 0 ? 'short' : 'over'}.`;
+
+export function cashUpPanel(ledger, day) {
+  const expectedPence = ledger.cashInTillPence;
+  const {cashedUpAt, countedCashPence} = ledger.days[0] ?? {};
+  const isCounted = countedCashPence !== undefined;
+  return h('section', {class: 'panel', id: 'cash-up-panel'},
+    h('h2', {id: 'cash-up-title', tabindex: -1}, 'Cash up ', cashedUpAt && h('span', {class: 'tag good'}, `Done ${when(cashedUpAt)}`)),
+    h('table', {}, h('tbody', {}, tableRow('Expected in the till', [expectedPence]), isCounted && tableRow('Counted', [countedCashPence]))),
+    isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),
+    cashedUpAt ? h('p', {class: 'hint'}, 'The totals of this day are final. Later changes count as adjustments on the next open day.')
+      : cashUpForm(expectedPence, day));
+}
+
+function cashUpForm(expectedPence, {path, day, read, changed}) {
+  const counted = field('Cash counted, without the float (£)', {...pounds(undefined, {maxPence: PENCE_MAX}), id: 'counted', required: false});
+  const difference = h('p', {class: 'difference', role: 'status'});
+  const differs = pence => penceOf(counted) === null ? '' : differenceText(penceOf(counted) - pence);
+  counted.input.addEventListener('input', () => (difference.textContent = differs(expectedPence)));
+  const save = async (body, key) => {
+    // The view can be hours old, and a cash-up cannot be undone.
+    const {takings, entries} = await read();
+    const owedPence = owedByDrivers(driversOf(takings, entries));
+    const question = [`The till should have ${money(takings.ledger.cashInTillPence)}.`, differs(takings.ledger.cashInTillPence) || 'You have not entered a count.',
+      owedPence > 0 && `Drivers still owe ${money(owedPence)}.`, takings.open > 0 && `${plural(takings.open, 'order is', 'orders are')} still open.`,
+      'Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.'].filter(Boolean).join(' ');
+    if (await confirmed(`Cash up ${shortDay(day)}?`, question, 'Cash up', 'Not yet', {noFirst: true})) {
+      await post(`${path}/cash-ups`, body, {key});
+      await changed('cash-up-title');
+    }
+  };
+  const form = saving({id: 'cash-up', label: 'Cash up', read: () => ({day, countedCashPence: penceOf(counted) ?? undefined}), save}, counted, difference);
+  form.className = 'cash-form';
+  return form;
+}

@@ -1,0 +1,72 @@
+// The files that the Money view offers for a period: spreadsheets, and imports for Xero and QuickBooks.
+
+import {get, withQuery} from '../shared/api.js';
+import {button, field, fill, h, saveAs, submitted, trying, unlessBusy} from '../shared/dom.js';
+import {read, write} from '../shared/store.js';
+import {dayCount} from './periods.js';
+
+const FILE_MILLIS = 60_000;
+const ORDER_DAYS_MAX = 31;
+/** Xero has names of its own for these rates. */
+const XERO_RATES = [20, 5, 0];
+
+export function downloadsPanel(path, period, ledger, signal) {
+  const download = (route, name, said, parameters = []) => trying(said, async () => {
+    fill(said);
+    const query = new URLSearchParams(parameters).toString();
+    const file = await get(withQuery(`${path}/${route}`, period) + (query && `&${query}`), {wantsFile: true, signal, millis: FILE_MILLIS});
+    saveAs(file, `${name}-${period.from}${period.to === period.from ? '' : `-to-${period.to}`}.csv`);
+  });
+  const said = h('div');
+  const file = (label, route, name, disabled) => button(label, () => download(route, name, said), {class: 'quiet', id: `download-${name}`, disabled});
+  const isLong = dayCount(period) > ORDER_DAYS_MAX;
+  const program = (title, name, wanted) => accountsForm(title, `${name}.${path}`, wanted, (parameters, where) => download(`takings/${name}`, name, where, parameters));
+  return h('section', {class: 'panel', id: 'downloads'}, h('h2', {}, 'For your accountant'),
+    h('p', {class: 'actions'}, ledger && [file('VAT summary (CSV)', 'takings/export', 'takings'), file('Ledger entries (CSV)', 'ledger/export', 'ledger')],
+      file('Orders (CSV)', 'orders/export', 'orders', isLong)),
+    isLong && h('p', {class: 'hint'}, `To download orders, choose at most ${ORDER_DAYS_MAX} days.`), said,
+    ledger && [program('Xero', 'xero', xeroFields(ledger.days.map(day => day.totals))), program('QuickBooks', 'quickbooks', quickBooksFields(ledger.days.map(day => day.totals))),
+      h('p', {class: 'hint'}, 'These files were written from the published formats, and have not been tried in Xero or QuickBooks.')]);
+}
+
+/** Only what the period needs is asked for. A field is {name, label}, with an optional default, hint and `prefix` for its value. */
+const xeroFields = days => [
+  {name: 'salesAccount', label: 'Sales account code', value: '200'},
+  days.some(day => day.tipPence !== 0) && {name: 'tipsAccount', label: 'Tips account code'},
+  ...[...new Set(days.flatMap(day => day.rates.map(each => each.rate)))].filter(rate => !XERO_RATES.includes(rate))
+    .map(rate => ({name: 'taxRate', prefix: `${rate}=`, label: `Xero’s name for the ${rate}% rate`})),
+  days.some(day => day.unratedPence !== 0) && {name: 'unratedTaxRate', label: 'Xero’s tax rate for sales without a stated rate', hint: 'For example, No VAT.'},
+];
+
+function quickBooksFields(days) {
+  const paid = way => day => day.payments.some(each => each.way === way);
+  return [
+    ['salesAccount', 'Sales account', day => day.rates.length > 0 || day.unratedPence !== 0],
+    ['vatAccount', 'VAT account', day => day.rates.some(each => each.taxPence !== 0)],
+    ['tipsAccount', 'Tips account', day => day.tipPence !== 0],
+    ['cashAccount', 'Cash account', paid('CASH')],
+    ['cardAccount', 'Account for cards at the door', paid('CARD_AT_DOOR')],
+    ['doorAccount', 'Account for payments with no method recorded', paid('AT_DOOR')],
+    ['onlineAccount', 'Account for online payments', paid('ONLINE')],
+    ['outstandingAccount', 'Account for disputes, unpaid orders and refunds owed', day => day.outstandingPence !== 0],
+  ].map(([name, label, isUsed]) => days.some(isUsed) && {name, label});
+}
+
+/** The server stores no account names, so this browser remembers them. */
+function accountsForm(title, storedAs, wanted, download) {
+  const stored = read(storedAs, {});
+  const rows = wanted.filter(Boolean).map(({name, prefix = '', label, value = '', hint}) =>
+    ({name, prefix, element: field(label, {value: stored[name + prefix] ?? value, required: true, autocomplete: 'off', 'data-account': name}, hint)}));
+  const said = h('div');
+  const press = h('button', {type: 'submit'}, `Download for ${title}`);
+  const send = () => {
+    const typed = rows.map(({name, prefix, element}) => [name, prefix, element.input.value.trim()]);
+    write(storedAs, {...read(storedAs, {}), ...Object.fromEntries(typed.map(([name, prefix, value]) => [name + prefix, value]))});
+    return download(typed.map(([name, prefix, value]) => [name, prefix + value]), said);
+  };
+  return h('details', {'data-program': title}, h('summary', {}, `Import into ${title}`),
+    h('form', {onsubmit: submitted(() => unlessBusy(press, send))},
+      h('p', {class: 'soft small'}, title === 'Xero' ? 'The file has one sales invoice for each day. Import it as tax inclusive.'
+        : 'The file has one journal entry for each day. Enter the names of your accounts in QuickBooks.'),
+      h('div', {class: 'pair'}, rows.map(row => row.element)), said, h('p', {}, press)));
+}

@@ -1,0 +1,20 @@
+// Tables of amounts, for the Money view, receipts and credit notes.
+
+import {h} from '../shared/dom.js';
+import {money} from '../shared/format.js';
+
+/** Adding zero turns -0, which would be shown as -£0.00, into 0. */
+export const amount = pence => money(pence + 0);
+
+/** A label and its figures. A number is an amount in pence, and anything else is shown as it is. */
+export const tableRow = (label, figures, attributes) => h('tr', attributes, h('th', {scope: 'row'}, label),
+  figures.map(each => h('td', {class: 'figure'}, typeof each === 'number' ? amount(each) : each)));
+
+export const tableHead = (first, ...others) =>
+  h('thead', {}, h('tr', {}, h('th', {}, first), others.map(title => h('th', {class: 'figure'}, title))));
+
+/** Gross, net and VAT for each rate. A tip is outside VAT, which differs from having no stated rate. */
+export const vatTable = ({rates, unratedPence, tipPence}, ...moreRows) => h('table', {id: 'vat'}, tableHead('VAT rate', 'Net', 'VAT', 'Gross'),
+  h('tbody', {}, rates.map(each => tableRow(`${each.rate}%`, [each.netPence, each.taxPence, each.grossPence])),
+    [['Not stated', unratedPence], ['Tips, outside VAT', tipPence]].map(([label, pence]) => pence !== 0 && tableRow(label, ['', '', pence])),
+    moreRows));

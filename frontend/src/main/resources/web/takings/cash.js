@@ -27,8 +27,8 @@ export function driversOf({money: received, ledger}, entries) {
     const driver = {id, name: booked?.name, orders: 0, cashPence: 0, cardPence: 0, notStatedPence: 0, ...collectors.find(each => each.id === id)};
     const handedIn = withoutUndone(handIns.filter(each => each.driverId === id).map(each => -each.pence));
     // The ledger counts the cash of an unknown driver as being in the till.
-    const owesPence = !ledger ? driver.cashPence : entries && id ? driver.cashPence - total(handedIn) : booked?.owesPence ?? 0;
-    return {...driver, name: driver.name ?? 'Unknown driver', handedIn, owesPence, atMostPence: owesPence + (id ? driver.notStatedPence : 0)};
+    const {owesPence = 0, notStatedPence = 0} = !ledger || (entries && id) ? {...driver, owesPence: driver.cashPence - total(handedIn)} : booked ?? {};
+    return {...driver, name: driver.name ?? 'Unknown driver', handedIn, owesPence, atMostPence: owesPence + notStatedPence};
   }).sort((one, other) => one.name.localeCompare(other.name));
 }
 

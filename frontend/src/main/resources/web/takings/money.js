@@ -39,7 +39,8 @@ function report(id, period, leaving) {
       found => sections(found, orders, {id, path, period, leaving, changed: load}), problem => failed(problem, load));
     if (turn === loads) {
       const focused = document.activeElement;
-      fill(element, content);
+      const opened = [...element.querySelectorAll('details[open][id]')].map(each => each.id);
+      fill(element, content).querySelectorAll('details').forEach(each => (each.open = opened.includes(each.id)));
       (focusId ? document.getElementById(focusId) : focused)?.focus({preventScroll: true});
     }
   };

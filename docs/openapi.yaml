@@ -7222,8 +7222,10 @@ components:
     CreditNote:
       type: object
       additionalProperties: false
-      description: '`totalPence` is the sum of the `rates`, `unratedPence`, `tipPence` and `overpaidPence`'
-      required: [number, orderId, refundId, state, at, day, seller, lines, totalPence, taxPence, rates, unratedPence, tipPence, overpaidPence]
+      description: >-
+        `totalPence` is the sum of the `rates`, `unratedPence`, `tipPence` and `overpaidPence`. A correction that only moves earlier refunds to other
+        rates has a note with a total of 0, and without `refundId` and `state`.
+      required: [number, orderId, at, day, seller, lines, totalPence, taxPence, rates, unratedPence, tipPence, overpaidPence]
       properties:
         number: {type: string, description: "The order's number, and the count of the refund"}
         orderId: {$ref: '#/components/schemas/Id'}

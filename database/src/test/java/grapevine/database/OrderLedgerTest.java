@@ -183,7 +183,7 @@ class OrderLedgerTest {
       assertThat(notes.stream().mapToLong(CreditNote::totalPence).sum()).isEqualTo(paidPence);
       assertThat(notes).allMatch(note -> note.overpaidPence() == 0);
       // A cancelled refund loses its note, and may have taken a penny of rounding with it.
-      if (payment().refunds().size() == notes.size()) {
+      if (payment().refunds().size() == notes.stream().filter(note -> note.refundId() != null).count()) {
         assertThat(notes.stream().mapToLong(CreditNote::taxPence).sum()).isEqualTo(soldTax);
       }
     }

@@ -35,7 +35,7 @@ export function creditNotePaper(note, receipt, back) {
     note.rates.length > 0 && vatTable(note),
     h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence > 0 && sum('Overpayment returned, outside VAT', note.overpaidPence),
       sum('Total credited', note.totalPence, {class: 'total'}))),
-    h('p', {}, `${REFUNDS[note.state] ?? 'Refund on its way'}.`), actions(back));
+    h('p', {}, note.state ? `${REFUNDS[note.state] ?? 'Refund on its way'}.` : 'A correction has moved earlier refunds to other VAT rates. No money is due.'), actions(back));
 }
 
 const actions = other => h('p', {class: 'actions'}, button('Print', () => window.print(), {class: 'main', id: 'print'}), other);

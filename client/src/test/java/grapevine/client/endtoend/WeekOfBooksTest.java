@@ -50,7 +50,7 @@ class WeekOfBooksTest {
     frontEnd.setClock(MixedWeek.MONDAY.startMillis());
     frontEnd.cluster().reportAllChanges();
     stripe = new StripeShop(frontEnd);
-    week = new MixedWeek(frontEnd, stripe, Long.getLong("grapevine.week.seed", 1));
+    week = new MixedWeek(frontEnd, stripe, Long.getLong("grapevine.week.seed", 2));
 
     week.trade(ORDERS);
 

@@ -10,12 +10,13 @@ import java.util.List;
 
 /**
  * The paper for one refund: what was given back, with its tax. The amounts are positive, except
- * where a correction has moved an earlier refund to another rate.
+ * where a correction has moved an earlier refund to another rate. If no refund follows such a
+ * correction, the correction has a note of its own, with a total of 0 and without refund or state.
  *
  * @param number the order's number and the count of the refund
  * @param at RFC 3339
  * @param day the {@link BusinessDay} on which the refund counts
- * @param reason null if the refund was made at the provider
+ * @param reason null if the refund was made at the provider, and for a correction
  * @param lines empty for a refund by amount
  * @param overpaidPence the part that returns money which was never due, and so has no tax
  */
@@ -46,6 +47,9 @@ public record CreditNote(
   static List<CreditNote> of(OrderLedger ledger, Receipt receipt) {
     List<CreditNote> notes = new ArrayList<>();
     for (OrderLedger.EnteredRefund entered : ledger.refunds()) {
+      if (entered.entry().refundId() == null) {
+        notes.add(of(entered, null, ledger.found().order(), receipt));
+      }
       receipt.refunds().stream()
           .filter(refund -> refund.id().equals(entered.entry().refundId()))
           .forEach(refund -> notes.add(of(entered, refund, ledger.found().order(), receipt)));
@@ -53,6 +57,9 @@ public record CreditNote(
     return notes;
   }
 
+  /**
+   * @param refund null for a correction
+   */
   private static CreditNote of(
       OrderLedger.EnteredRefund entered, OrderPayment.Refunded refund, Order order, Receipt receipt) {
     SaleBalance.Credit credit = entered.credit();
@@ -60,11 +67,11 @@ public record CreditNote(
     return new CreditNote(
         receipt.number() + "-C" + entered.number(),
         order.id(),
-        refund.id(),
-        refund.state(),
+        entered.entry().refundId(),
+        refund == null ? null : refund.state(),
         entered.entry().at(),
         entered.entry().day(),
-        refund.reason(),
+        refund == null ? null : refund.reason(),
         receipt.seller(),
         credit.lines().stream()
             .map(it -> new Line(it.line(), order.lines().get(it.line()).name(), it.quantity()))

@@ -39,7 +39,7 @@ import java.util.function.Predicate;
  */
 public final class OrderLedger {
   /**
-   * A refund as it was first entered.
+   * A refund as it was first entered, or a correction that has moved refunds to other rates.
    *
    * @param number counts the order's refunds from 1
    */
@@ -226,7 +226,10 @@ public final class OrderLedger {
     if (event.operation() instanceof RemoveOrderItems shorten) {
       shorten.lines().forEach(it -> correctedQuantities.merge(it.line(), it.quantity(), Math::min));
       balance.correct(sold.withLeft(correctedQuantities));
-      enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
+      LedgerEntry entry = enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
+      balance
+          .creditMovedRefunds()
+          .ifPresent(it -> refunds.put(entry.id(), new EnteredRefund(refunds.size() + 1, entry, it)));
     } else if (item == null && isOverruled(event)) {
       // Some member may have listed this cancellation, so it stays and is reversed.
       LedgerAmounts left = cancelled == null ? before : cancelled;

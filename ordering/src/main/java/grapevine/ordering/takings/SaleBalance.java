@@ -5,6 +5,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.RefundedLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -109,6 +110,15 @@ final class SaleBalance {
     uncredited = uncredited.minus(credited);
     keptPence -= pence;
     return new Credit(pence, taken, sold, credited, before.minus(uncredited.amounts()));
+  }
+
+  /**
+   * If earlier refunds cover a correction, no refund follows it. The correction can still move those
+   * refunds to other rates, and then needs a credit note of its own.
+   */
+  Optional<Credit> creditMovedRefunds() {
+    boolean hasMoved = uncredited.totalPence() == left.totalPence() && !uncredited.amounts().equals(left.amounts());
+    return hasMoved ? Optional.of(refund(0, List.of(), true)) : Optional.empty();
   }
 
   void undo(Credit refund) {

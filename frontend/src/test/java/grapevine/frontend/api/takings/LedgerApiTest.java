@@ -178,6 +178,20 @@ class LedgerApiTest {
   }
 
   @Test
+  void a_correction_that_an_earlier_refund_covers_has_a_credit_note_for_the_tax_that_it_moves() {
+    String id = collected(shop.basket(pie, salad));
+    done(refund(id, "'pence':1200"));
+    goTo(FRIDAY);
+
+    done(operator().post("/v1/orders/" + id + "/shorten", "{" + lines(0, 0) + ",'reason':'No pie'}"));
+
+    JsonNode notes = creditNotes(id).path("items");
+    assertThat(rows(notes, "day", "state", "totalPence", "taxPence"))
+        .containsExactly(MONDAY + " BY_HAND 1200 159", FRIDAY + " - 0 41");
+    assertThat(entries(FRIDAY)).containsExactly("CORRECTION 0 -41 0");
+  }
+
+  @Test
   void a_failed_refund_and_a_won_dispute_are_new_entries_with_their_own_dates() {
     String id = payments.held(Person.guest(frontEnd));
     frontEnd.cluster().move(id, OrderStatus.READY);

@@ -72,7 +72,7 @@ class PersonalKindsTest {
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
-      delivered last-batch journal journal-day cash-up
+      delivered last-batch journal journal-day cash-up invitations
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

@@ -325,7 +325,12 @@ public final class Grapevine implements AutoCloseable {
   public Subscription follow(Request request, Watcher<String> watcher) {
     Call call = request.toCall(false);
     return subscribe(
-        () -> frontEnds.follow(call, event -> watcher.changed(event.toString()), watcher::connected, endOf(watcher)));
+        () ->
+            frontEnds.follow(
+                call,
+                event -> watcher.changed(event.toString()),
+                watcher::connected,
+                endOf(watcher)));
   }
 
   /** Cancels the calls in progress, and ends all subscriptions. The session stays valid. */

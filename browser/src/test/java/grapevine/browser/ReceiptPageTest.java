@@ -47,7 +47,11 @@ class ReceiptPageTest {
     browser.click("#vat-another summary");
     browser.type("#vat-other", "13,5 %", Keys.ENTER);
     browser.click("#vat-service option[value='13.5']");
-    browser.driver().executeScript("document.querySelector('#vat-first-day').value = arguments[0]", LocalDate.now(ZoneOffset.UTC).plusDays(9).toString());
+    browser
+        .driver()
+        .executeScript(
+            "document.querySelector('#vat-first-day').value = arguments[0]",
+            LocalDate.now(ZoneOffset.UTC).plusDays(9).toString());
     browser.click("#save-vat");
     browser.awaitText("#vat-planned", "13.5%: Service fee");
 

@@ -93,7 +93,8 @@ class TakingsPageTest {
     // The rest arrives late: the driver owes nothing, and the day keeps its totals.
     browser.click("#hand-in .main");
     browser.awaitText("#hand-in", "Owes nothing");
-    browser.awaitText("#adjustments", "Cash in the till +" + PayOnlineTest.pounds(totalPence - 2000));
+    browser.awaitText(
+        "#adjustments", "Cash in the till +" + PayOnlineTest.pounds(totalPence - 2000));
     assertThat(browser.text("#till")).contains("£20.00");
     browser.click("#entries summary");
     browser.awaitText("#entries", "Cash handed in");
@@ -127,7 +128,8 @@ class TakingsPageTest {
     browser.awaitTrue("saved.includes('Tips & 820')");
     browser.click("[data-program=QuickBooks] summary");
     for (String account : List.of("sales", "vat", "tips", "cash")) {
-      browser.type("[data-program=QuickBooks] [data-account=" + account + "Account]", "My " + account);
+      browser.type(
+          "[data-program=QuickBooks] [data-account=" + account + "Account]", "My " + account);
     }
     browser.press(Keys.ENTER);
     browser.awaitTrue("saved.includes('My cash')");
@@ -145,7 +147,8 @@ class TakingsPageTest {
         """
         {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","paymentMethod":"CASH","tipPence":150,
         "lines":[{"itemId":"%s","quantity":8}],"deliverTo":{"name":"Ada King","line1":"1 North Road"}}"""
-            .formatted(Customer.RESTAURANT, Customer.POSTCODE, Workers.dish(home).path("id").asText());
+            .formatted(
+                Customer.RESTAURANT, Customer.POSTCODE, Workers.dish(home).path("id").asText());
     JsonNode order = Customer.post(home + "/v1/orders", basket, owner);
     String id = order.path("id").asText();
     List.of("accept", "prepare", "ready").forEach(step -> Workers.move(home, id, step, owner));

@@ -90,12 +90,22 @@ class KitchenCommandsTest extends ClientTestBase {
 
     int code =
         client.runFirst(
-            "takings", "r-1", "--ledger", ledger, "--xero", xero, "--with", "taxRate=9=Low", "--with", "taxRate=23=High");
+            "takings",
+            "r-1",
+            "--ledger",
+            ledger,
+            "--xero",
+            xero,
+            "--with",
+            "taxRate=9=Low",
+            "--with",
+            "taxRate=23=High");
 
     assertThat(code).isZero();
     assertThat(client.first.takeRequest().getTarget())
         .isEqualTo("/v1/restaurants/r-1/takings/xero?taxRate=9%3DLow&taxRate=23%3DHigh");
-    assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/restaurants/r-1/ledger/export");
+    assertThat(client.first.takeRequest().getTarget())
+        .isEqualTo("/v1/restaurants/r-1/ledger/export");
     assertThat(Path.of(ledger)).hasContent("Day");
     assertThat(Path.of(xero)).hasContent("*ContactName");
   }

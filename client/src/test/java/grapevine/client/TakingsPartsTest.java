@@ -54,7 +54,8 @@ class TakingsPartsTest extends ClientTestBase {
         "days":[{"day":"2026-11-30"},{"day":"2026-12-01","cashInTillPence":2000,\
         "cashedUpAt":"2026-12-01T23:00:00Z","countedCashPence":1950}]},""");
     assertThat(client.out)
-        .containsSubsequence("Net takings", "13.85", "Cash in the till", "20.00", "Owed by Dev", "7.00")
+        .containsSubsequence(
+            "Net takings", "13.85", "Cash in the till", "20.00", "Owed by Dev", "7.00")
         .contains("2026-12-01 is cashed up. The till was \u00a30.50 short.")
         .doesNotContain("2026-11-30")
         .containsSubsequence("Total VAT", "1.35", "2 completed orders");

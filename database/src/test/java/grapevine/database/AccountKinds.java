@@ -52,7 +52,8 @@ final class AccountKinds {
     all.put(IssueLink.class, (some, call) -> new IssueLink(some.pick(Universe.LINKS), link(some)));
     all.put(RevokeResetLinks.class, (some, call) -> new RevokeResetLinks(account(some)));
     all.put(
-        WithdrawInvitation.class, (some, call) -> new WithdrawInvitation(some.pick(Universe.LINKS)));
+        WithdrawInvitation.class,
+        (some, call) -> new WithdrawInvitation(some.pick(Universe.LINKS)));
     all.put(RedeemLink.class, (some, call) -> useLink(some));
     all.put(
         ChangeSettings.class,

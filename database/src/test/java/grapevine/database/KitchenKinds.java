@@ -100,7 +100,9 @@ final class KitchenKinds {
                     some.text(),
                     null,
                     null,
-                    Map.of(some.pick(Universe.DISHES), TaxRate.ofPercent(some.pick(List.of(20, 5, 0))))),
+                    Map.of(
+                        some.pick(Universe.DISHES),
+                        TaxRate.ofPercent(some.pick(List.of(20, 5, 0))))),
                 some.millis()));
     all.put(
         SetFavourite.class,
@@ -148,7 +150,8 @@ final class KitchenKinds {
         50_000,
         isPlaced && some.chance(0.5) ? List.of() : List.of("ZE1"),
         20,
-        List.of(), null);
+        List.of(),
+        null);
   }
 
   private static String restaurant(Universe some) {

@@ -183,7 +183,8 @@ class OrderLedgerTest {
       assertThat(notes.stream().mapToLong(CreditNote::totalPence).sum()).isEqualTo(paidPence);
       assertThat(notes).allMatch(note -> note.overpaidPence() == 0);
       // A cancelled refund loses its note, and may have taken a penny of rounding with it.
-      if (payment().refunds().size() == notes.stream().filter(note -> note.refundId() != null).count()) {
+      if (payment().refunds().size()
+          == notes.stream().filter(note -> note.refundId() != null).count()) {
         assertThat(notes.stream().mapToLong(CreditNote::taxPence).sum()).isEqualTo(soldTax);
       }
     }
@@ -192,10 +193,15 @@ class OrderLedgerTest {
     private void requireTakings(LedgerAmounts end) {
       String first = BusinessDay.at(Universe.NOW).date().toString();
       int days = 3 * STEPS;
-      assertThat(ask(new GetTakings(RESTAURANT, OPERATOR, first, days, now)).takings().ledger().totals())
+      assertThat(
+              ask(new GetTakings(RESTAURANT, OPERATOR, first, days, now))
+                  .takings()
+                  .ledger()
+                  .totals())
           .isEqualTo(end);
       assertThat(
-              ask(new LedgerQuery.ListLedgerEntries(RESTAURANT, OPERATOR, first, days, 100, null, now))
+              ask(new LedgerQuery.ListLedgerEntries(
+                      RESTAURANT, OPERATOR, first, days, 100, null, now))
                   .page()
                   .items())
           .containsExactlyInAnyOrderElementsOf(entries());
@@ -217,7 +223,16 @@ class OrderLedgerTest {
       tell(ProviderStatus.Stage.TAKEN);
       make(
           new OrderCommand(
-              ORDER, null, ActorRole.RESTAURANT, OrderCommandKind.COLLECT, null, now, null, null, null, isOnline ? true : null));
+              ORDER,
+              null,
+              ActorRole.RESTAURANT,
+              OrderCommandKind.COLLECT,
+              null,
+              now,
+              null,
+              null,
+              null,
+              isOnline ? true : null));
     }
 
     /** In the format of level 6, which has a rate for each dish that states one. */
@@ -229,7 +244,9 @@ class OrderLedgerTest {
         int quantity = 1 + random.nextInt(3);
         long price = line == 0 ? 500 + random.nextInt(900) : random.nextInt(900);
         subtotal += quantity * price;
-        lines.add(Json.text(new QuotedLine("i" + line, "Dish", quantity, price, quantity * price, List.of())));
+        lines.add(
+            Json.text(
+                new QuotedLine("i" + line, "Dish", quantity, price, quantity * price, List.of())));
         if (random.nextInt(5) > 0) {
           rates.add("'i" + line + "':" + List.of("20", "13.5", "5", "0").get(random.nextInt(4)));
         }
@@ -244,8 +261,17 @@ class OrderLedgerTest {
           'tipPence':%s,'totalPence':%s,'billing':{'method':'%s','account':'','returnUrl':'u',\
           'vat':{'number':'GB1','name':'Oak','deliveryPercent':20,'percents':{%s}}}}"""
           .formatted(
-              ORDER, Json.text(new Hash128(1, 2)), now, lines, subtotal, discount, fee, tip,
-              subtotal - discount + fee + tip, isOnline ? "ONLINE" : "CASH", String.join(",", rates))
+              ORDER,
+              Json.text(new Hash128(1, 2)),
+              now,
+              lines,
+              subtotal,
+              discount,
+              fee,
+              tip,
+              subtotal - discount + fee + tip,
+              isOnline ? "ONLINE" : "CASH",
+              String.join(",", rates))
           .replace('\'', '"');
     }
 
@@ -265,7 +291,9 @@ class OrderLedgerTest {
         case 6, 7 -> correct(new RemoveOrderItems(ORDER, fewer(), "Missing", clock(), true));
         case 8 -> {
           if (random.nextInt(3) == 0) {
-            correct(new OrderCommand(ORDER, null, ActorRole.OPERATOR, OrderCommandKind.CANCEL, "No", clock()));
+            correct(
+                new OrderCommand(
+                    ORDER, null, ActorRole.OPERATOR, OrderCommandKind.CANCEL, "No", clock()));
           }
         }
         default -> changeAtProvider();
@@ -295,28 +323,41 @@ class OrderLedgerTest {
       long atDoor = order().collectedPence();
       return force(
           new RefundOrder(
-              ORDER, RESTAURANT, "f" + forced, pence, atDoor, ActorRole.RESTAURANT, "Cold", clock(), lines));
+              ORDER,
+              RESTAURANT,
+              "f" + forced,
+              pence,
+              atDoor,
+              ActorRole.RESTAURANT,
+              "Cold",
+              clock(),
+              lines));
     }
 
     private void correct(Operation event) {
       String id = Hash128.of(Samples.callId("f" + (forced + 1))).hex();
-      force(new AuditedOperation(id, "boss", now, isSeventh() ? new CorrectSale(id, RESTAURANT, event) : event));
+      force(
+          new AuditedOperation(
+              id, "boss", now, isSeventh() ? new CorrectSale(id, RESTAURANT, event) : event));
     }
 
     private void changeAtProvider() {
       if (!isOnline) {
         return;
       }
-      List<Refund.State> ends = List.of(Refund.State.DONE, Refund.State.FAILED, Refund.State.CANCELLED);
+      List<Refund.State> ends =
+          List.of(Refund.State.DONE, Refund.State.FAILED, Refund.State.CANCELLED);
       for (Refund refund : payment().refunds()) {
         if (refund.state() == Refund.State.WANTED) {
           Refund.State end = ends.get(random.nextInt(ends.size()));
-          atProvider.put(refund.id(), new ProviderStatus.Refunded(refund.id(), refund.pence(), end, now));
+          atProvider.put(
+              refund.id(), new ProviderStatus.Refunded(refund.id(), refund.pence(), end, now));
         } else if (refund.state() == Refund.State.FAILED) {
           force(new MarkRefundRepaid(ORDER, refund.id(), clock()));
         }
       }
-      String status = List.of("warning_needs_response", "under_review", "won").get(random.nextInt(3));
+      String status =
+          List.of("warning_needs_response", "under_review", "won").get(random.nextInt(3));
       disputes = List.of(new ProviderStatus.Dispute("dp", paidPence / 2, status, now));
       tell(ProviderStatus.Stage.TAKEN);
     }
@@ -324,7 +365,8 @@ class OrderLedgerTest {
     private void tell(ProviderStatus.Stage stage) {
       ProviderStatus said =
           stage == ProviderStatus.Stage.TAKEN
-              ? ProviderStatus.taken("cs", "pi", paidPence, List.copyOf(atProvider.values()), disputes)
+              ? ProviderStatus.taken(
+                  "cs", "pi", paidPence, List.copyOf(atProvider.values()), disputes)
               : new ProviderStatus("cs", stage, null, "pi", 0, List.of(), null);
       force(new RecordProviderStatus(ORDER, said, List.of(), false, clock()));
     }
@@ -364,7 +406,8 @@ class OrderLedgerTest {
     private CommittedState committed() {
       return new CommittedState(
           TableRowReader.NONE,
-          new ReadView(OneReplica.SEEN, List.of(), state.sequence(), 0, state.level(), state.recent()));
+          new ReadView(
+              OneReplica.SEEN, List.of(), state.sequence(), 0, state.level(), state.recent()));
     }
 
     private OrderReader.Found found() {
@@ -406,7 +449,9 @@ class OrderLedgerTest {
     }
 
     private static LedgerAmounts sum(List<LedgerEntry> entries) {
-      return entries.stream().map(LedgerEntry::amounts).reduce(LedgerAmounts.ZERO, LedgerAmounts::plus);
+      return entries.stream()
+          .map(LedgerEntry::amounts)
+          .reduce(LedgerAmounts.ZERO, LedgerAmounts::plus);
     }
   }
 }

@@ -92,7 +92,8 @@ class OwnRestaurantsTest {
                 3_000,
                 List.of(),
                 20,
-                List.of(), null),
+                List.of(),
+                null),
             1));
     return id;
   }

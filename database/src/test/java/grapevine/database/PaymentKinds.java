@@ -74,7 +74,11 @@ final class PaymentKinds {
     all.put(RefreshPayment.class, (some, call) -> new RefreshPayment(order(some), some.millis()));
     all.put(
         MarkRefundRepaid.class,
-        (some, call) -> new MarkRefundRepaid(order(some), some.pick(REFUNDS), some.chance(0.5) ? Long.valueOf(some.millis()) : null));
+        (some, call) ->
+            new MarkRefundRepaid(
+                order(some),
+                some.pick(REFUNDS),
+                some.chance(0.5) ? Long.valueOf(some.millis()) : null));
     all.put(
         RecordPaymentIssue.class,
         (some, call) ->
@@ -137,7 +141,12 @@ final class PaymentKinds {
         some.chance(0.5)
             ? new RemoveOrderItems(order(some), left, some.text(), some.millis(), true)
             : new OrderCommand(
-                order(some), null, ActorRole.OPERATOR, OrderCommandKind.CANCEL, "Fraud", some.millis()));
+                order(some),
+                null,
+                ActorRole.OPERATOR,
+                OrderCommandKind.CANCEL,
+                "Fraud",
+                some.millis()));
   }
 
   static OrderBillingTerms billing(Universe some) {

@@ -150,7 +150,9 @@ final class SampleQueries {
     all.add(new ShopQuery.GetShop(restaurant));
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
     if (restaurant.equals(Universe.RESTAURANTS.get(0))) {
-      all.add(new LedgerQuery.ListLedgerEntries(restaurant, OPERATOR, today, 1, LIMIT, null, Universe.NOW));
+      all.add(
+          new LedgerQuery.ListLedgerEntries(
+              restaurant, OPERATOR, today, 1, LIMIT, null, Universe.NOW));
       all.add(new LedgerQuery.PrepareCashUp(restaurant, OPERATOR, today, Universe.NOW));
     }
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));

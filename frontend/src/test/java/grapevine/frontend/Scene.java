@@ -161,7 +161,13 @@ final class Scene {
       long expiry = frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS;
       OneTimeLink link =
           new OneTimeLink(
-              OneTimeLink.Purpose.STAFF, FakeCluster.RESTAURANT, StaffRole.COOK, null, null, null, expiry);
+              OneTimeLink.Purpose.STAFF,
+              FakeCluster.RESTAURANT,
+              StaffRole.COOK,
+              null,
+              null,
+              null,
+              expiry);
       frontEnd.cluster().force(new IssueLink(names.get("linkId"), link));
     }
     if (path.startsWith("/v1/mail-links/") && !names.containsKey("secret")) {

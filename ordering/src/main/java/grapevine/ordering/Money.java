@@ -48,8 +48,8 @@ public final class Money {
 
   /**
    * Splits an amount in proportion to weights that are not negative. Each share is taken from what
-   * is left, so the shares add up exactly. If the amount is at most the sum of the weights, no share
-   * exceeds its weight.
+   * is left, so the shares add up exactly. If the amount is at most the sum of the weights, no
+   * share exceeds its weight.
    */
   public static long[] split(long pence, long... weights) {
     long[] shares = new long[weights.length];

@@ -44,7 +44,8 @@ class KitchenJsonTest {
           3000,
           List.of(),
           20,
-          List.of(), null);
+          List.of(),
+          null);
   private static final String DISH =
       "{\"category\":\"Sweet\",\"name\":\"Halwa\",\"pricePence\":390,\"diet\":[\"vegan\"],"
           + "\"allergens\":[\"nuts\"],\"onMenu\":true}";

@@ -136,7 +136,15 @@ class RightsJsonTest {
         new RestaurantEdit.SetDrivers("r", DriverPolicy.OWN_FIRST, 5),
         "{'op':'set-drivers','restaurantId':'r','drivers':'OWN_FIRST','atMillis':5}");
     assertStoredAs(
-        new SetVat("r", new Vat("GB123456789", null, "1 Elvet", TaxRate.ofPercent(20), Map.of("b", TaxRate.ofPercent(0), "a", TaxRate.ofPercent(5))), 5),
+        new SetVat(
+            "r",
+            new Vat(
+                "GB123456789",
+                null,
+                "1 Elvet",
+                TaxRate.ofPercent(20),
+                Map.of("b", TaxRate.ofPercent(0), "a", TaxRate.ofPercent(5))),
+            5),
         "{'op':'set-vat','restaurantId':'r','vat':{'number':'GB123456789','address':'1 Elvet',"
             + "'deliveryPercent':20,'percents':{'a':5,'b':0}},'atMillis':5}");
     assertStoredAs(

@@ -94,7 +94,8 @@ class InvitationsTest {
         assertThatThrownBy(() -> CertificateClient.first(cluster.address("rm1"), code))
             .hasMessageContaining("was retired");
       }
-      assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm1\",\"notJoined\":true}").body())
+      assertThat(
+              cluster.post("rm1", "/admin/retire", "{\"name\":\"rm1\",\"notJoined\":true}").body())
           .contains("ALREADY_JOINED");
     }
   }

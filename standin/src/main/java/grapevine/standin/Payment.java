@@ -106,10 +106,7 @@ public record Payment(
 
   /** Failed and cancelled refunds do not count. */
   public long refundedPence() {
-    return refunds.stream()
-        .filter(refund -> !refund.isVoid())
-        .mapToLong(Refund::pence)
-        .sum();
+    return refunds.stream().filter(refund -> !refund.isVoid()).mapToLong(Refund::pence).sum();
   }
 
   /** The newest first. */

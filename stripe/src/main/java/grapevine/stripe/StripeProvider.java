@@ -192,7 +192,8 @@ public final class StripeProvider implements PaymentProvider {
             .build();
     return extract(
         stripe.disputes().list(page, options),
-        dispute -> line(dispute.getPaymentIntentObject(), null, StripeConversions.dispute(dispute)));
+        dispute ->
+            line(dispute.getPaymentIntentObject(), null, StripeConversions.dispute(dispute)));
   }
 
   private static <T extends HasId> ProviderListPage extract(

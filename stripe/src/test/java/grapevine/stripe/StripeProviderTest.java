@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentProvider.Failure;
 import grapevine.ordering.payments.ProviderListPage;
-import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund;
@@ -261,7 +261,8 @@ class StripeProviderTest {
   void a_dispute_is_read_and_prevents_refunds_until_it_is_won() throws Failure {
     ProviderStatus taken = taken(ORDER);
     ledger.dispute("order-1");
-    Dispute whole = new Dispute(taken.paymentId().replace("pi_", "dp_") + "_1", 2_450, "needs_response", NOW);
+    Dispute whole =
+        new Dispute(taken.paymentId().replace("pi_", "dp_") + "_1", 2_450, "needs_response", NOW);
 
     assertThat(provider.read(ORDER, taken.checkoutId()).dispute()).isEqualTo("needs_response");
     assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 1), "k1")).isRefusal())

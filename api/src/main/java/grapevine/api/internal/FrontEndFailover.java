@@ -96,7 +96,8 @@ public final class FrontEndFailover implements AutoCloseable {
    * @param onEnd gets a {@link RequestFailed} if a front end refuses to continue, or else what a
    *     watcher has thrown
    */
-  public LiveStream watch(List<WatchTarget> watches, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
+  public LiveStream watch(
+      List<WatchTarget> watches, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
     List<WatchTarget> traced =
         watches.stream()
             .map(watch -> new WatchTarget(watch.name(), watch.earlier(), traced(watch.watcher())))
@@ -106,7 +107,10 @@ public final class FrontEndFailover implements AutoCloseable {
 
   /** The same for any stream. The watcher gets the data of each event as it is. */
   public LiveStream follow(
-      Call call, Consumer<JsonNode> watcher, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
+      Call call,
+      Consumer<JsonNode> watcher,
+      Consumer<Boolean> onConnection,
+      Consumer<RuntimeException> onEnd) {
     return open(EventStreamSubscription.of(call, traced(watcher)), onConnection, onEnd);
   }
 
@@ -117,7 +121,10 @@ public final class FrontEndFailover implements AutoCloseable {
     };
   }
 
-  private LiveStream open(EventStreamSubscription feed, Consumer<Boolean> onConnection, Consumer<RuntimeException> onEnd) {
+  private LiveStream open(
+      EventStreamSubscription feed,
+      Consumer<Boolean> onConnection,
+      Consumer<RuntimeException> onEnd) {
     return new LiveStream(
         urls,
         connection,

@@ -149,7 +149,8 @@ final class SyntheticCountry {
             DELIVERY_METRES,
             List.of(),
             PREPARATION_MINUTES,
-            List.of(), null);
+            List.of(),
+            null);
     List<MenuDish> menu = new ArrayList<>();
     for (int i = 20 + random.nextInt(41); i > 0; i--) {
       long pence = 395 + 50L * random.nextInt(24);

@@ -156,7 +156,10 @@ final class AccountCommand {
       description = "Log in. The session lasts until you log out or it expires.",
       footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt"})
   static void login(
-      @Parameters(index = "0", paramLabel = "NAME", description = "The account's name or confirmed email address.")
+      @Parameters(
+              index = "0",
+              paramLabel = "NAME",
+              description = "The account's name or confirmed email address.")
           String name,
       @Mixin PasswordOptions password,
       @Mixin ApiCallMixin call) {

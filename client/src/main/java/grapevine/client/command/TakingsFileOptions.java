@@ -48,7 +48,8 @@ final class TakingsFileOptions {
   @Option(
       names = "--with",
       paramLabel = "NAME=VALUE",
-      description = "An account or tax rate in Xero or QuickBooks. An error lists those that are missing.")
+      description =
+          "An account or tax rate in Xero or QuickBooks. An error lists those that are missing.")
   private List<String> accounts = new ArrayList<>();
 
   /** A file to download. */
@@ -57,7 +58,8 @@ final class TakingsFileOptions {
       try {
         Files.write(file, bytes, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
       } catch (IOException e) {
-        throw new UsageException("cannot write " + file + ": choose a file that does not exist yet");
+        throw new UsageException(
+            "cannot write " + file + ": choose a file that does not exist yet");
       }
     }
   }
@@ -76,7 +78,10 @@ final class TakingsFileOptions {
     }
     return Stream.of(
             new Export("invoices", xero, withAccounts(ofDays.apply(RESTAURANT + "/takings/xero"))),
-            new Export("journal entries", quickBooks, withAccounts(ofDays.apply(RESTAURANT + "/takings/quickbooks"))),
+            new Export(
+                "journal entries",
+                quickBooks,
+                withAccounts(ofDays.apply(RESTAURANT + "/takings/quickbooks"))),
             new Export("orders", orders, ofDays.apply(RESTAURANT + "/orders/export")),
             new Export("ledger entries", ledger, ofDays.apply(RESTAURANT + "/ledger/export")),
             new Export("days", days, ofDays.apply(RESTAURANT + "/takings/export")))

@@ -96,7 +96,9 @@ public final class TicketDispatcher {
       news.accept(
           "%s got NO TICKET, because it is already %s.%s"
               .formatted(
-                  number, order.status(), isHere ? " For a ticket, type print " + number + "." : ""));
+                  number,
+                  order.status(),
+                  isHere ? " For a ticket, type print " + number + "." : ""));
     } else if (before != null && isHere && (before.isCalledOff() || isChanged(order, before))) {
       print(order);
     }

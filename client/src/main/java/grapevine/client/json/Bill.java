@@ -49,7 +49,8 @@ public sealed interface Bill permits Quote, Order {
   /**
    * @param percent null for the tip and all that has no stated rate
    */
-  record VatShare(@JsonSetter(nulls = Nulls.SET) BigDecimal percent, long grossPence, long vatPence) {}
+  record VatShare(
+      @JsonSetter(nulls = Nulls.SET) BigDecimal percent, long grossPence, long vatPence) {}
 
   /** When the food is expected. */
   record Arrival(String from, String to, boolean travelUnknown) {}

@@ -83,7 +83,8 @@ public final class Connection implements AutoCloseable {
 
   public Subscription followOrder(String orderId, Consumer<Order> watcher) {
     return grapevine.follow(
-        orderId, new Listener<>((order, isCut) -> watcher.accept(read(order)), any -> {}, () -> {}));
+        orderId,
+        new Listener<>((order, isCut) -> watcher.accept(read(order)), any -> {}, () -> {}));
   }
 
   /**

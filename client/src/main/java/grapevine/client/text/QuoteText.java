@@ -21,7 +21,8 @@ public final class QuoteText {
     for (Bill.Line line : quote.lines()) {
       if (line.quantity() == 0) {
         String gone = "%s: %d ordered, but it has run out";
-        lines.addAll(screen.indented(LINE_MARGIN, gone.formatted(OrderText.dish(line), line.ordered())));
+        lines.addAll(
+            screen.indented(LINE_MARGIN, gone.formatted(OrderText.dish(line), line.ordered())));
         continue;
       }
       lines.add(screen.bill(label(line), screen.money(line.linePence())));

@@ -114,7 +114,8 @@ public final class TakingsText {
     long over = day.countedCashPence() - day.cashInTillPence();
     return over == 0
         ? " The till was correct."
-        : " The till was %s %s.".formatted(screen.money(Math.abs(over)), over < 0 ? "short" : "over");
+        : " The till was %s %s."
+            .formatted(screen.money(Math.abs(over)), over < 0 ? "short" : "over");
   }
 
   /** They give the total. The table of dishes cannot: it has only those that were sold most. */
@@ -144,7 +145,11 @@ public final class TakingsText {
     }
     List<String> lines = new ArrayList<>(List.of(""));
     Table table =
-        new Table(Column.flexible("Rate"), Column.right("Gross"), Column.right("Net"), Column.right("VAT"));
+        new Table(
+            Column.flexible("Rate"),
+            Column.right("Gross"),
+            Column.right("Net"),
+            Column.right("VAT"));
     for (ByRate part : totals.rates()) {
       table.row(
           part.rate() + "%",

@@ -26,7 +26,8 @@ final class DailyFigures {
   void sell(String day, JsonNode amounts, int sign) {
     for (JsonNode part : amounts.required("rates")) {
       long gross = part.required("grossPence").asLong();
-      sell(day, part.path("rate").asText(), sign * gross, sign * part.required("taxPence").asLong());
+      sell(
+          day, part.path("rate").asText(), sign * gross, sign * part.required("taxPence").asLong());
     }
     sell(day, UNRATED, sign * amounts.required("unratedPence").asLong(), 0);
     sell(day, TIPS, sign * amounts.required("tipPence").asLong(), 0);

@@ -131,7 +131,8 @@ final class MixedWeek {
       rates.add(rate + dish.rate + "}");
       rates.add(rate + dish.newRate + ",'firstDay':'" + MONDAY.plus(NEW_RATE_DAY).date() + "'}");
     }
-    menu.forEach(dish -> rates.add("{'of':'OPTION','which':'" + dish.id + "','option':'can','percent':20}"));
+    menu.forEach(
+        dish -> rates.add("{'of':'OPTION','which':'" + dish.id + "','option':'can','percent':20}"));
     shop.put("/vat", "{'number':'123456789','address':'1 Elvet','rates':" + rates + "}");
     shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':249}]}");
     done(stripe.operator().put(path("/stripe-account"), "{'account':'acct_oak'}"));
@@ -143,7 +144,8 @@ final class MixedWeek {
     String dish =
         "{'category':'Food','name':'%s','pricePence':%d,'options':[{'id':'drink','name':'Drink','min':0,"
             + "'max':1,'choices':[{'id':'can','name':'Can','pricePence':%d}]}]}";
-    JsonNode added = done(stripe.owner().post(path("/menu/items"), dish.formatted(name, pence, CAN_PENCE)));
+    JsonNode added =
+        done(stripe.owner().post(path("/menu/items"), dish.formatted(name, pence, CAN_PENCE)));
     menu.add(new Dish(added.path("id").asText(), pence, rate, newRate));
   }
 
@@ -198,7 +200,10 @@ final class MixedWeek {
     note("placed");
     note(method + " for " + basket.path("service").asText());
     String customer = "customer" + happenings.get("placed");
-    Sale sale = new Sale(done(shop.order(customer, basket.put("paymentMethod", method))).path("id").asText(), method);
+    Sale sale =
+        new Sale(
+            done(shop.order(customer, basket.put("paymentMethod", method))).path("id").asText(),
+            method);
     if (sale.isOnline()) {
       stripe.run();
       stripe.stripe().ledger().pay(sale.id);
@@ -250,15 +255,22 @@ final class MixedWeek {
       food.merge("20", quantity * CAN_PENCE * line.path("choices").size(), Long::sum);
     }
     long subtotal = food.values().stream().mapToLong(it -> it).sum();
-    long total = subtotal - receipt.path("discountPence").asLong() + receipt.path("deliveryFeePence").asLong() + receipt.path("serviceFeePence").asLong();
-    assertThat(receipt.path("totalPence").asLong()).isEqualTo(total + basket.path("tipPence").asLong());
+    long total =
+        subtotal
+            - receipt.path("discountPence").asLong()
+            + receipt.path("deliveryFeePence").asLong()
+            + receipt.path("serviceFeePence").asLong();
+    assertThat(receipt.path("totalPence").asLong())
+        .isEqualTo(total + basket.path("tipPence").asLong());
     for (JsonNode share : receipt.path("vat")) {
       if (share.has("percent")) {
         long gross = share.path("grossPence").asLong();
         double percent = share.path("percent").asDouble();
-        double fair = (double) total * food.getOrDefault(share.path("percent").asText(), 0L) / subtotal;
+        double fair =
+            (double) total * food.getOrDefault(share.path("percent").asText(), 0L) / subtotal;
         assertThat((double) gross).as("%s", receipt).isCloseTo(fair, within(3.0));
-        assertThat(share.path("vatPence").asLong()).isEqualTo(Math.round(gross * percent / (100 + percent)));
+        assertThat(share.path("vatPence").asLong())
+            .isEqualTo(Math.round(gross * percent / (100 + percent)));
       }
     }
     boolean isAllRated = food.getOrDefault(DailyFigures.UNRATED, 0L) == 0;
@@ -267,14 +279,22 @@ final class MixedWeek {
 
   /** Half of the complaints are about the first sales, so that these get several refunds. */
   private void complain(int kind) {
-    Sale sale = refundable.get(dice.nextInt(dice.nextBoolean() ? Math.min(8, refundable.size()) : refundable.size()));
+    Sale sale =
+        refundable.get(
+            dice.nextInt(dice.nextBoolean() ? Math.min(8, refundable.size()) : refundable.size()));
     JsonNode left = creditNotes(sale);
     JsonNode lines = left.path("refundableLines");
     Person boss = Person.account(frontEnd, "boss", Role.OPERATOR);
     if (kind == 0 || lines.size() < 2) {
-      refund(sale, "'pence':" + (1 + dice.nextInt(left.path("refundablePence").asInt())), "refunded by amount");
+      refund(
+          sale,
+          "'pence':" + (1 + dice.nextInt(left.path("refundablePence").asInt())),
+          "refunded by amount");
     } else if (kind == 1) {
-      refund(sale, lines(lines.get(dice.nextInt(lines.size())).path("line").asInt(), 1), "refunded by line");
+      refund(
+          sale,
+          lines(lines.get(dice.nextInt(lines.size())).path("line").asInt(), 1),
+          "refunded by line");
     } else if (kind == 2) {
       String fewer = lines(lines.at("/0/line").asInt(), lines.at("/0/quantity").asInt() - 1);
       command(boss, sale, "/shorten", "{'reason':'Missing'," + fewer + "}", "corrected");
@@ -330,7 +350,10 @@ final class MixedWeek {
     for (String driver : List.copyOf(cashWithDrivers.keySet())) {
       long pence = cashWithDrivers.get(driver) - 500;
       if (pence > 0) {
-        done(stripe.owner().post(path("/hand-ins"), "{'driverId':'" + driver + "','pence':" + pence + "}"));
+        done(
+            stripe
+                .owner()
+                .post(path("/hand-ins"), "{'driverId':'" + driver + "','pence':" + pence + "}"));
         cashWithDrivers.put(driver, 500L);
         tillPence += pence;
         note("handed in");

@@ -174,7 +174,9 @@ final class SampleData {
   }
 
   private void workInKitchen() {
-    vine.put(BURGER + "/vat", "{\"number\": \"GB123456789\", \"address\": \"1 Elvet Bridge\", \"rates\": [{\"of\": \"ALL_DISHES\", \"percent\": 20}]}");
+    vine.put(
+        BURGER + "/vat",
+        "{\"number\": \"GB123456789\", \"address\": \"1 Elvet Bridge\", \"rates\": [{\"of\": \"ALL_DISHES\", \"percent\": 20}]}");
     vine.post(BURGER + "/vouchers", "{\"code\": \"VINE-2\", \"discountPence\": 200, \"limit\": 5}");
     String invitation =
         """

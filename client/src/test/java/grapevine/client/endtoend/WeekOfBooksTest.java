@@ -35,7 +35,10 @@ class WeekOfBooksTest {
   private static final int ORDERS = 500;
   private static final String SCRIPT = "../scripts/add-up-ledger.sh";
   private static final String WEEK =
-      "?from=" + MixedWeek.MONDAY.date() + "&to=" + MixedWeek.MONDAY.plus(MixedWeek.DAYS - 1).date();
+      "?from="
+          + MixedWeek.MONDAY.date()
+          + "&to="
+          + MixedWeek.MONDAY.plus(MixedWeek.DAYS - 1).date();
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd(OnlinePayments.ACCESS);
 
@@ -56,8 +59,17 @@ class WeekOfBooksTest {
 
     assertThat(week.happenings())
         .containsEntry("placed", ORDERS)
-        .containsKeys("voucher", "rejected", "shortened", "cancelled when ready", "cancelled later",
-            "corrected", "refunded by amount", "refunded by line", "repaid at the door", "handed in");
+        .containsKeys(
+            "voucher",
+            "rejected",
+            "shortened",
+            "cancelled when ready",
+            "cancelled later",
+            "corrected",
+            "refunded by amount",
+            "refunded by line",
+            "repaid at the door",
+            "handed in");
     JsonNode takings = done(stripe.owner().get(week.path("/takings" + WEEK)));
     requireAgreement("takings", ofTakings(takings));
     requireAgreement("days", ofExport("/takings/export"));
@@ -80,7 +92,8 @@ class WeekOfBooksTest {
       String name = day.path("day").asText();
       figures.sell(name, day.path("totals"), 1);
       day.at("/totals/payments")
-          .forEach(paid -> figures.pay(name, paid.path("way").asText(), paid.path("pence").asLong()));
+          .forEach(
+              paid -> figures.pay(name, paid.path("way").asText(), paid.path("pence").asLong()));
     }
     return figures;
   }
@@ -88,7 +101,9 @@ class WeekOfBooksTest {
   private DailyFigures ofExport(String file) throws IOException {
     DailyFigures figures = new DailyFigures();
     for (Map<String, String> row : rows(file, "")) {
-      String rate = Map.of("UNRATED", UNRATED, "TIP", TIPS).getOrDefault(row.get("Part"), row.get("VAT rate"));
+      String rate =
+          Map.of("UNRATED", UNRATED, "TIP", TIPS)
+              .getOrDefault(row.get("Part"), row.get("VAT rate"));
       figures.sell(row.get("Day"), rate, pence(row.get("Gross")), pence(row.get("VAT")));
       figures.pay(row.get("Day"), row.get("Payment method"), pence(row.get("Paid")));
     }
@@ -98,9 +113,15 @@ class WeekOfBooksTest {
   private DailyFigures ofXero() throws IOException {
     Map<String, String> rates = Map.of("Zero Rated Income", "0", "No VAT", TIPS);
     DailyFigures figures = new DailyFigures();
-    for (Map<String, String> row : rows("/takings/xero", "&taxRate=13.5%3D13.5&unratedTaxRate=unrated&tipsAccount=825")) {
-      String rate = rates.getOrDefault(row.get("*TaxType"), row.get("*TaxType").replaceAll("%.*", ""));
-      figures.sell(day(row.get("*InvoiceDate")), rate, pence(row.get("*UnitAmount")), pence(row.get("TaxAmount")));
+    for (Map<String, String> row :
+        rows("/takings/xero", "&taxRate=13.5%3D13.5&unratedTaxRate=unrated&tipsAccount=825")) {
+      String rate =
+          rates.getOrDefault(row.get("*TaxType"), row.get("*TaxType").replaceAll("%.*", ""));
+      figures.sell(
+          day(row.get("*InvoiceDate")),
+          rate,
+          pence(row.get("*UnitAmount")),
+          pence(row.get("TaxAmount")));
     }
     return figures;
   }
@@ -134,7 +155,8 @@ class WeekOfBooksTest {
     long total = 0;
     for (Map<String, String> order : orders) {
       JsonNode receipt = done(stripe.owner().get("/v1/orders/" + order.get("Id") + "/receipt"));
-      long vat = receipt.path("vat").valueStream().mapToLong(it -> it.path("vatPence").asLong()).sum();
+      long vat =
+          receipt.path("vat").valueStream().mapToLong(it -> it.path("vatPence").asLong()).sum();
       assertThat(pence(order.get("VAT (\u00a3)"))).isEqualTo(vat);
       assertThat(order.get("Dishes")).doesNotContain("0 x");
       total += order.get("Status").equals("COMPLETED") ? pence(order.get("Total (\u00a3)")) : 0;
@@ -176,7 +198,8 @@ class WeekOfBooksTest {
     }
     lines.add(line("Outstanding", books.total("gross .*") - books.total("[A-Z_]+")));
     lines.add(line("Cash in the till", week.tillPence()));
-    week.cashWithDrivers().forEach((driver, pence) -> lines.add(line("Cash with " + driver, pence)));
+    week.cashWithDrivers()
+        .forEach((driver, pence) -> lines.add(line("Cash with " + driver, pence)));
     return lines;
   }
 
@@ -201,7 +224,8 @@ class WeekOfBooksTest {
   }
 
   private static String day(String british) {
-    return LocalDate.parse(british, DateTimeFormatter.ofPattern("dd/MM/yyyy", Locale.ROOT)).toString();
+    return LocalDate.parse(british, DateTimeFormatter.ofPattern("dd/MM/yyyy", Locale.ROOT))
+        .toString();
   }
 
   private static long pence(String pounds) {

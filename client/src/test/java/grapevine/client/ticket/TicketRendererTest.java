@@ -64,7 +64,12 @@ class TicketRendererTest {
   @Test
   void a_bag_has_the_vat_by_rate_and_no_dish_that_was_taken_off() {
     ObjectNode order = (ObjectNode) order("Ada", "", line(2, "Pie") + "," + line(0, "Bun"));
-    order.withArray("vat").addObject().put("percent", 13.5).put("grossPence", 1700).put("vatPence", 202);
+    order
+        .withArray("vat")
+        .addObject()
+        .put("percent", 13.5)
+        .put("grossPence", 1700)
+        .put("vatPence", 202);
     order.withArray("vat").addObject().put("grossPence", 50);
 
     assertThat(text(forBag(tickets, order)))

@@ -22,11 +22,10 @@ package grapevine.common.release;
  *       restaurants' own drivers, delivery notes, telephone orders and replies to reviews.
  *   <li>7: the fourth release. Notifications are sent from a saved cursor, the outbox keeps only
  *       its last batch, the second copy of a query is delayed so that it can be cancelled, and a
- *       change of email address invalidates password reset links. Orders keep a price breakdown, and
- *       VAT rates can have decimals and a first day. Customers are told of
- *       refunds, a confirmed email address logs in, and a restaurant has an email address.
- *       Refunds, disputes and corrections have dates in a ledger, drivers hand in cash, and days
- *       are cashed up.
+ *       change of email address invalidates password reset links. Orders keep a price breakdown,
+ *       and VAT rates can have decimals and a first day. Customers are told of refunds, a confirmed
+ *       email address logs in, and a restaurant has an email address. Refunds, disputes and
+ *       corrections have dates in a ledger, drivers hand in cash, and days are cashed up.
  * </ul>
  */
 public final class FeatureLevel {

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 /** Reads accounts, their sessions and their restaurants from one committed state. */
 public record AccountReader(CommittedState committed, FactReader facts) {
   /**
-   * The most rows that one page looks at. So a page can be shorter than its limit, although
-   * more pages follow.
+   * The most rows that one page looks at. So a page can be shorter than its limit, although more
+   * pages follow.
    */
   private static final int ROWS_MAX = 2_000;
 

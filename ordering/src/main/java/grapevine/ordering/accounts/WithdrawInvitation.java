@@ -34,7 +34,10 @@ public record WithdrawInvitation(String linkId) implements ForcedOperation {
    * if its issuer gets the permission back.
    */
   public Optional<OneTimeLink> unused(ForcedState state) {
-    return fact(state).filter(fact -> !fact.used()).map(LinkFact::link).filter(OneTimeLink::invites);
+    return fact(state)
+        .filter(fact -> !fact.used())
+        .map(LinkFact::link)
+        .filter(OneTimeLink::invites);
   }
 
   private Optional<LinkFact> fact(ForcedState state) {

@@ -183,9 +183,7 @@ record QueryDispatcher(
       return new ReceiptReader(committed, orders, restaurants).answer(asked);
     }
     if (query instanceof MailQuery<?> asked) {
-      return new MailReader(
-              facts, new ReceiptReader(committed, orders, restaurants))
-          .answer(asked);
+      return new MailReader(facts, new ReceiptReader(committed, orders, restaurants)).answer(asked);
     }
     if (query instanceof LedgerQuery.GetCreditNotes asked) {
       return new ReceiptReader(committed, orders, restaurants).answer(asked);

@@ -37,7 +37,12 @@ import java.util.Set;
 public final class AuditedActions {
   /** Only owners and operators can make these, and managers can cash up. */
   private static final Set<Class<?>> ALWAYS =
-      Set.of(RefundOrder.class, MarkRefundRepaid.class, IssueLink.class, WithdrawInvitation.class, CashUpDay.class);
+      Set.of(
+          RefundOrder.class,
+          MarkRefundRepaid.class,
+          IssueLink.class,
+          WithdrawInvitation.class,
+          CashUpDay.class);
 
   /** Of these, others can make only some, and only for themselves. */
   private static final Set<Class<?>> BY_OPERATORS =

@@ -159,7 +159,8 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
     rows.add(row("Total", receipt.totalPence()));
     for (VatShare share : receipt.vat()) {
       if (share.percent() != null) {
-        String label = "Includes VAT at " + share.percent() + " on " + Money.pounds(share.grossPence());
+        String label =
+            "Includes VAT at " + share.percent() + " on " + Money.pounds(share.grossPence());
         rows.add(row(label, share.vatPence()));
       }
     }

@@ -32,7 +32,8 @@ record MoneyChangeText(Notification notification, Order order) {
       return parts;
     }
     notification.refundsOf(order).forEach(refund -> parts.add(describe(refund)));
-    // A customer who has changed to paying at the door gets the online payment back, and still pays.
+    // A customer who has changed to paying at the door gets the online payment back, and still
+    // pays.
     boolean isDueAtDoor = order.toCollectPence() > order.collectedPence();
     parts.add(
         isDueAtDoor

@@ -46,7 +46,9 @@ public record AuditedAction(
 
     /** The feature level from which all replica managers know this kind. */
     public int level() {
-      return this == INVITATION_WITHDRAWN || this == DAY_CASHED_UP ? FeatureLevel.SEVENTH : FeatureLevel.SIXTH;
+      return this == INVITATION_WITHDRAWN || this == DAY_CASHED_UP
+          ? FeatureLevel.SEVENTH
+          : FeatureLevel.SIXTH;
     }
 
     String audience() {

@@ -61,7 +61,12 @@ record AppliedRates(
       }
     }
     return new AppliedRates(
-        dishRates(vat, lines), options, vat.deliveryPercent(), vat.servicePercent(), true, isFreeDelivery);
+        dishRates(vat, lines),
+        options,
+        vat.deliveryPercent(),
+        vat.servicePercent(),
+        true,
+        isFreeDelivery);
   }
 
   /** The rates of an order that was placed below level 7. Its fees never follow the food. */
@@ -76,7 +81,8 @@ record AppliedRates(
     }
     Vat stated = vat == null ? Vat.NONE : vat;
     Map<Integer, TaxRate> dishes = dishRates(stated, order.lines());
-    return new AppliedRates(dishes, List.of(), stated.deliveryPercent(), null, false, isFreeDelivery);
+    return new AppliedRates(
+        dishes, List.of(), stated.deliveryPercent(), null, false, isFreeDelivery);
   }
 
   /** The rates from which a breakdown was calculated for these order lines. */

@@ -255,7 +255,9 @@ public record Order(
 
   /** The same order when this much was collected, although a merge may have changed its total. */
   Order withCollected(long pence) {
-    return pence == uncoveredPence() ? this : with(events, paymentOrAtDoor().completed(null, pence));
+    return pence == uncoveredPence()
+        ? this
+        : with(events, paymentOrAtDoor().completed(null, pence));
   }
 
   /** The same order, ready for an operator's correction: what was collected stays what it was. */

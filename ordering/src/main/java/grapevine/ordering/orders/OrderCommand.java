@@ -57,7 +57,18 @@ public record OrderCommand(
       Long dueAtMillis,
       String deliveredBy,
       Boolean paidOnline) {
-    this(orderId, customerId, by, kind, reason, atMillis, readyAtMillis, dueAtMillis, deliveredBy, paidOnline, null);
+    this(
+        orderId,
+        customerId,
+        by,
+        kind,
+        reason,
+        atMillis,
+        readyAtMillis,
+        dueAtMillis,
+        deliveredBy,
+        paidOnline,
+        null);
   }
 
   /** A command without a time at which the order will be ready. */

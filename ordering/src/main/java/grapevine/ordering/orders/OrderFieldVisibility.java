@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines which of the customer's name, address, phone, notes, refunds and taxes a viewer sees; no
- * other class decides this.
+ * Determines which of the customer's name, address, phone, notes, refunds and taxes a viewer sees;
+ * no other class decides this.
  */
 public enum OrderFieldVisibility {
   /** For the customer and for operators. */
@@ -55,8 +55,11 @@ public enum OrderFieldVisibility {
               ? order
               : order.showing(order.lines(), order.deliverTo(), order.note(), null);
       case COURIER ->
-          OVER.contains(order.status()) ? OFFER.show(order) : atTheDoor(order).withoutRefunds().withoutBreakdown();
-      case OFFER -> order.showing(withoutNotes(order), null, null, null).withoutRefunds().withoutBreakdown();
+          OVER.contains(order.status())
+              ? OFFER.show(order)
+              : atTheDoor(order).withoutRefunds().withoutBreakdown();
+      case OFFER ->
+          order.showing(withoutNotes(order), null, null, null).withoutRefunds().withoutBreakdown();
     };
   }
 

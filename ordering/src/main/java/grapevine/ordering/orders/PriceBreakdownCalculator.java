@@ -83,7 +83,9 @@ final class PriceBreakdownCalculator {
     return parts;
   }
 
-  /** The rates get their shares first, so that the tax does not depend on the order of the lines. */
+  /**
+   * The rates get their shares first, so that the tax does not depend on the order of the lines.
+   */
   private static void discount(List<Draft> lines, long pence) {
     if (pence == 0) {
       return;

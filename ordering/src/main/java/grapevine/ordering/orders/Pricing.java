@@ -62,30 +62,35 @@ public record Pricing(BuiltInCatalogue catalogue) {
     long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
     long total =
         Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
-    Quote quote = new Quote(
-        lines,
-        subtotal,
-        discount,
-        deliveryFee,
-        serviceFee,
-        request.tipPence(),
-        total,
-        issues.isEmpty(),
-        issues,
-        isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null,
-        null,
-        null,
-        null);
+    Quote quote =
+        new Quote(
+            lines,
+            subtotal,
+            discount,
+            deliveryFee,
+            serviceFee,
+            request.tipPence(),
+            total,
+            issues.isEmpty(),
+            issues,
+            isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null,
+            null,
+            null,
+            null);
     if (vat == null) {
       return quote;
     }
     boolean isFreeDelivery =
         discount > 0
-            && catalogue.voucher(request.voucher()).filter(BuiltInVoucherTerms::freesDelivery).isPresent();
+            && catalogue
+                .voucher(request.voucher())
+                .filter(BuiltInVoucherTerms::freesDelivery)
+                .isPresent();
     if (vat.number() == null && !isFreeDelivery) {
       return quote.with(PriceBreakdown.UNRATED);
     }
-    BusinessDay day = BusinessDay.at(Objects.requireNonNullElse(request.wantedAtMillis(), atMillis));
+    BusinessDay day =
+        BusinessDay.at(Objects.requireNonNullElse(request.wantedAtMillis(), atMillis));
     List<List<Menu.Choice>> choices = priced.stream().map(PricedLine::choices).toList();
     AppliedRates rates = AppliedRates.of(vat, day, lines, choices, isFreeDelivery);
     return quote.with(PriceBreakdownCalculator.calculate(Money.CURRENCY, quote, rates).compact());

@@ -63,7 +63,11 @@ public record Quote(
     return with(all, paymentMethods, breakdown, vat);
   }
 
-  private Quote with(List<QuoteIssue> all, List<PaymentMethod> methods, PriceBreakdown compact, List<VatShare> shares) {
+  private Quote with(
+      List<QuoteIssue> all,
+      List<PaymentMethod> methods,
+      PriceBreakdown compact,
+      List<VatShare> shares) {
     return new Quote(
         lines,
         subtotalPence,

@@ -78,7 +78,8 @@ final class DiscrepancyFinder {
   /** Of a dispute that was read below level 7, only the status is known. */
   private static boolean agree(ProviderStatus.Dispute known, ProviderStatus.Dispute listed) {
     return known.status().equals(listed.status())
-        && (known.id() == null || (known.id().equals(listed.id()) && known.pence() == listed.pence()));
+        && (known.id() == null
+            || (known.id().equals(listed.id()) && known.pence() == listed.pence()));
   }
 
   private static int progress(ProviderStatus.Stage stage) {

@@ -283,7 +283,8 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
         taken, Stream.concat(taken.refunds().stream(), Stream.of(made)).toList(), taken.disputes());
   }
 
-  private ProviderStatus keep(ProviderStatus taken, List<Refunded> refunds, List<Dispute> disputes) {
+  private ProviderStatus keep(
+      ProviderStatus taken, List<Refunded> refunds, List<Dispute> disputes) {
     return keep(
         ProviderStatus.taken(
             taken.checkoutId(), taken.paymentId(), taken.takenPence(), refunds, disputes));
@@ -302,10 +303,7 @@ public final class InMemoryPaymentProvider implements PaymentProvider {
 
   private static boolean isLeft(ProviderStatus present, long pence) {
     long refunded =
-        present.refunds().stream()
-            .filter(Refunded::movesMoney)
-            .mapToLong(Refunded::pence)
-            .sum();
+        present.refunds().stream().filter(Refunded::movesMoney).mapToLong(Refunded::pence).sum();
     return pence > 0 && refunded + pence <= present.takenPence();
   }
 

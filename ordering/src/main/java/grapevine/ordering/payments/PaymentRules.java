@@ -155,8 +155,7 @@ public record PaymentRules(ForcedState state) {
         all.put(made.id(), new Refund(made.id(), made.pence(), next, null, made.atMillis()));
       } else if (known.state() != Refund.State.BY_HAND) {
         all.put(
-            made.id(),
-            new Refund(made.id(), made.pence(), next, known.reason(), known.atMillis()));
+            made.id(), new Refund(made.id(), made.pence(), next, known.reason(), known.atMillis()));
       }
     }
     return List.copyOf(all.values());

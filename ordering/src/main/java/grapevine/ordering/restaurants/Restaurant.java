@@ -129,7 +129,8 @@ public record Restaurant(
             terms.radiusMetres(),
             List.of(),
             preparationMinutes,
-            List.of(), null);
+            List.of(),
+            null);
   }
 
   /**

@@ -61,7 +61,10 @@ public record CreditNote(
    * @param refund null for a correction
    */
   private static CreditNote of(
-      OrderLedger.EnteredRefund entered, OrderPayment.Refunded refund, Order order, Receipt receipt) {
+      OrderLedger.EnteredRefund entered,
+      OrderPayment.Refunded refund,
+      Order order,
+      Receipt receipt) {
     SaleBalance.Credit credit = entered.credit();
     LedgerAmounts amounts = credit.amounts();
     return new CreditNote(

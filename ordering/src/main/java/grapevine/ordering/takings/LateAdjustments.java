@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 final class LateAdjustments {
   /**
-   * The most days that a difference moves, because a report has to read them all. A difference
-   * that finds no open day within them stays on its own day.
+   * The most days that a difference moves, because a report has to read them all. A difference that
+   * finds no open day within them stays on its own day.
    */
   static final int DAYS_MAX = 31;
 
@@ -105,7 +105,8 @@ final class LateAdjustments {
   private static LedgerEntry entry(
       BusinessDay day, String adjustedDay, long atMillis, LedgerAmounts amounts) {
     String id = "adjustment-" + nameOf(day) + "-" + adjustedDay;
-    return LedgerEntry.ofRestaurant(id, LedgerEntry.Kind.ADJUSTMENT, atMillis, adjustedDay, amounts);
+    return LedgerEntry.ofRestaurant(
+        id, LedgerEntry.Kind.ADJUSTMENT, atMillis, adjustedDay, amounts);
   }
 
   private static String nameOf(BusinessDay day) {

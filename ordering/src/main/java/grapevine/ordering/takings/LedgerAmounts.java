@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The signed amounts of a ledger entry, or a sum of entries. The amounts balance: {@code grossPence}
- * is the sum of the rates, the unrated part and the tip, and also the sum of the payments and the
- * outstanding part.
+ * The signed amounts of a ledger entry, or a sum of entries. The amounts balance: {@code
+ * grossPence} is the sum of the rates, the unrated part and the tip, and also the sum of the
+ * payments and the outstanding part.
  *
  * @param grossPence what was sold, with tax and tips; negative for what was taken back
  * @param rates the highest rate first, without those that are zero

@@ -76,6 +76,5 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
    * @param overpaidPence the part that is owed because of a correction. A refund pays this first
    * @param journalItems the length of the order's {@link MoneyJournal}
    */
-  record Refundable(
-      long pence, long overpaidPence, List<RefundableLine> lines, int journalItems) {}
+  record Refundable(long pence, long overpaidPence, List<RefundableLine> lines, int journalItems) {}
 }

@@ -56,7 +56,10 @@ public record LedgerReport(
   public record KindTotal(LedgerEntry.Kind kind, int entries, long grossPence, long paidPence) {
     private KindTotal plus(KindTotal other) {
       return new KindTotal(
-          kind, entries + other.entries, grossPence + other.grossPence, paidPence + other.paidPence);
+          kind,
+          entries + other.entries,
+          grossPence + other.grossPence,
+          paidPence + other.paidPence);
     }
   }
 

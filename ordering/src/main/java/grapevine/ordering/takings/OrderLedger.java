@@ -76,8 +76,7 @@ public final class OrderLedger {
     this.found = found;
     this.journal = journal;
     orderMillis = found.progress().placed().indexEntry().atMillis();
-    wasCompleted =
-        !events(event -> event.operation().target() == OrderStatus.COMPLETED).isEmpty();
+    wasCompleted = !events(event -> event.operation().target() == OrderStatus.COMPLETED).isEmpty();
   }
 
   public static OrderLedger read(OrderReader.Found found, CommittedState committed)
@@ -148,10 +147,18 @@ public final class OrderLedger {
       return;
     }
     enterSale();
-    enter("2", Kind.PAYMENT, null, LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, takenPence));
+    enter(
+        "2",
+        Kind.PAYMENT,
+        null,
+        LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, takenPence));
     String driver = order.service() == FulfilmentType.DELIVERY ? order.courier() : null;
     long collected = order.collectedPence();
-    enter("3", Kind.PAYMENT, null, LedgerAmounts.paid(ReportedPaymentMethod.atDoor(order), driver, collected));
+    enter(
+        "3",
+        Kind.PAYMENT,
+        null,
+        LedgerAmounts.paid(ReportedPaymentMethod.atDoor(order), driver, collected));
     balance = new SaleBalance(sold, takenPence + collected);
 
     Map<String, OrderProgress.Event> corrections = new LinkedHashMap<>();
@@ -204,7 +211,9 @@ public final class OrderLedger {
         && (target == found.exactStatus() || target.compareTo(OrderStatus.READY) > 0);
   }
 
-  /** An event follows the refunds that it may have seen, and an automatic refund follows its cause. */
+  /**
+   * An event follows the refunds that it may have seen, and an automatic refund follows its cause.
+   */
   private boolean comesBefore(OrderProgress.Event undated, int index) {
     Item item = journal.items().get(index);
     if (item.atMillis() == null) {
@@ -229,7 +238,8 @@ public final class OrderLedger {
       LedgerEntry entry = enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
       balance
           .creditMovedRefunds()
-          .ifPresent(it -> refunds.put(entry.id(), new EnteredRefund(refunds.size() + 1, entry, it)));
+          .ifPresent(
+              it -> refunds.put(entry.id(), new EnteredRefund(refunds.size() + 1, entry, it)));
     } else if (item == null && isOverruled(event)) {
       // Some member may have listed this cancellation, so it stays and is reversed.
       LedgerAmounts left = cancelled == null ? before : cancelled;
@@ -272,7 +282,8 @@ public final class OrderLedger {
       enter(place, Kind.REFUND_CANCELLED, item, balance.amounts().minus(before).plus(paid));
       return;
     }
-    SaleBalance.Credit credit = balance.refund(item.pence(), item.lines(), item.isAutomaticRefund());
+    SaleBalance.Credit credit =
+        balance.refund(item.pence(), item.lines(), item.isAutomaticRefund());
     LedgerEntry entry = enter(place, Kind.REFUND, item, balance.amounts().minus(before).plus(paid));
     int number = earlier == null ? refunds.size() + 1 : earlier.number;
     refunds.put(item.id(), new EnteredRefund(number, entry, credit));

@@ -188,7 +188,8 @@ public record Receipt(
         : Optional.empty();
   }
 
-  private static Optional<String> whyNoInvoice(Order order, Seller seller, List<Line> lines, PriceBreakdown breakdown) {
+  private static Optional<String> whyNoInvoice(
+      Order order, Seller seller, List<Line> lines, PriceBreakdown breakdown) {
     if (seller.vatNumber == null) {
       return Optional.of("This is not a VAT invoice. The restaurant has stated no VAT number.");
     }
@@ -234,7 +235,8 @@ public record Receipt(
     MoneyReceivedReport money = MoneyReceivedReport.of(order);
     long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
     if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
-      notes.add("The VAT is that of the total before refunds. A credit note shows the VAT of each refund.");
+      notes.add(
+          "The VAT is that of the total before refunds. A credit note shows the VAT of each refund.");
     }
   }
 

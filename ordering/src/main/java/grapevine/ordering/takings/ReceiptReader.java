@@ -14,14 +14,14 @@ import java.util.Optional;
 
 /** Reads the data for an order's receipt from one committed state. */
 public record ReceiptReader(
-    CommittedState committed,
-    OrderQueryHandler orders,
-    RestaurantReader kitchens) {
+    CommittedState committed, OrderQueryHandler orders, RestaurantReader kitchens) {
 
   public Answer answer(GetReceipt get) throws CommittedState.Outdated {
     Optional<OrderQueryHandler.OrderWithRoles> part = orders.part(get.orderId(), get.viewer());
     Optional<Answer> refusal = refusal(part);
-    return refusal.isPresent() ? refusal.get() : new GetReceipt.FoundReceipt(of(part.orElseThrow()));
+    return refusal.isPresent()
+        ? refusal.get()
+        : new GetReceipt.FoundReceipt(of(part.orElseThrow()));
   }
 
   public Answer answer(LedgerQuery.GetCreditNotes get) throws CommittedState.Outdated {

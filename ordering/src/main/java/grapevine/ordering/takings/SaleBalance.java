@@ -64,7 +64,8 @@ final class SaleBalance {
   /** The lines of which something can still be refunded. */
   List<RefundableLine> refundableLines() {
     return IntStream.range(0, quantities.length)
-        .mapToObj(line -> new RefundableLine(line, quantities[line], left.ofLine(line).totalPence()))
+        .mapToObj(
+            line -> new RefundableLine(line, quantities[line], left.ofLine(line).totalPence()))
         .filter(line -> line.quantity() > 0 && line.pence() > 0)
         .toList();
   }
@@ -93,7 +94,8 @@ final class SaleBalance {
       int quantity = line < quantities.length ? Math.min(asked.quantity(), quantities[line]) : 0;
       if (quantity > 0) {
         SaleParts parts = left.minus(named).ofLine(line);
-        long price = new RefundableLine(line, quantities[line], parts.totalPence()).priceOf(quantity);
+        long price =
+            new RefundableLine(line, quantities[line], parts.totalPence()).priceOf(quantity);
         named = named.plus(parts.share(price));
         quantities[line] -= quantity;
         taken.add(new RefundedLine(line, quantity));
@@ -113,11 +115,13 @@ final class SaleBalance {
   }
 
   /**
-   * If earlier refunds cover a correction, no refund follows it. The correction can still move those
-   * refunds to other rates, and then needs a credit note of its own.
+   * If earlier refunds cover a correction, no refund follows it. The correction can still move
+   * those refunds to other rates, and then needs a credit note of its own.
    */
   Optional<Credit> creditMovedRefunds() {
-    boolean hasMoved = uncredited.totalPence() == left.totalPence() && !uncredited.amounts().equals(left.amounts());
+    boolean hasMoved =
+        uncredited.totalPence() == left.totalPence()
+            && !uncredited.amounts().equals(left.amounts());
     return hasMoved ? Optional.of(refund(0, List.of(), true)) : Optional.empty();
   }
 

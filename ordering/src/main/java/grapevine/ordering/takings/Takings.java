@@ -49,7 +49,19 @@ public record Takings(
   public static final int DISHES_MAX = 2_000;
 
   public static final Takings NONE =
-      new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of(), MoneyReceivedReport.NONE, LedgerReport.NONE);
+      new Takings(
+          0,
+          0,
+          0,
+          0,
+          0L,
+          0,
+          0,
+          0,
+          List.of(),
+          List.of(),
+          MoneyReceivedReport.NONE,
+          LedgerReport.NONE);
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);

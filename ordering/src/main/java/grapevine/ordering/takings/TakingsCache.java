@@ -18,8 +18,7 @@ public final class TakingsCache {
 
   private record Day(String restaurantId, BusinessDay date) {}
 
-  private final ReadCache<Day, Takings> days =
-      ReadCache.of(BYTES_MAX, TakingsCache::bytesOf);
+  private final ReadCache<Day, Takings> days = ReadCache.of(BYTES_MAX, TakingsCache::bytesOf);
   private final TakingsPrefetch ahead = new TakingsPrefetch();
 
   /** The days to read before anybody asks for them. */
@@ -34,7 +33,8 @@ public final class TakingsCache {
 
   private static int bytesOf(Takings day) {
     LedgerReport ledger = day.ledger();
-    int ofLedger = ledger.totals().payments().size() + ledger.kinds().size() + ledger.hours().size();
+    int ofLedger =
+        ledger.totals().payments().size() + ledger.kinds().size() + ledger.hours().size();
     return LINE_BYTES * (day.dishes().size() + day.money().drivers().size() + ofLedger);
   }
 

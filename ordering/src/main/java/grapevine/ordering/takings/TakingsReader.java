@@ -50,7 +50,8 @@ public record TakingsReader(
     long endMillis = first.plus(list.days()).startMillis();
     CursorCodec.LedgerPosition after = startOf(first);
     if (list.cursor() != null) {
-      after = Collections.max(List.of(after, CursorCodec.decodeLedger(list.cursor())), OLDEST_FIRST);
+      after =
+          Collections.max(List.of(after, CursorCodec.decodeLedger(list.cursor())), OLDEST_FIRST);
     }
     LateAdjustments late = adjustments(list.restaurantId(), list.atMillis());
     List<LedgerEntry> page = new ArrayList<>();

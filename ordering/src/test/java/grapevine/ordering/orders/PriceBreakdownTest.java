@@ -226,9 +226,32 @@ class PriceBreakdownTest {
     long fees = amounts.deliveryFeePence + amounts.serviceFeePence + amounts.tipPence;
     return Order.placed(
         new PlaceOrder(
-            "o", "c", null, 0, "r", "Oak", FulfilmentType.DELIVERY, null, amounts.lines, subtotal,
-            amounts.discountPence, amounts.deliveryFeePence, amounts.serviceFeePence, amounts.tipPence,
-            subtotal + fees - amounts.discountPence, voucher, null, null, null, null, null, null, null, null, billing, null),
+            "o",
+            "c",
+            null,
+            0,
+            "r",
+            "Oak",
+            FulfilmentType.DELIVERY,
+            null,
+            amounts.lines,
+            subtotal,
+            amounts.discountPence,
+            amounts.deliveryFeePence,
+            amounts.serviceFeePence,
+            amounts.tipPence,
+            subtotal + fees - amounts.discountPence,
+            voucher,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            billing,
+            null),
         1);
   }
 }

@@ -248,7 +248,12 @@ class PricingTest {
                         .find(postcode, Optional.empty(), atMillis, OpenDataMode.OFFLINE)
                         .place());
     return pricing.quote(
-        restaurant(request.restaurantId()), request, place, BasketAvailability.NONE, Vat.NONE, atMillis);
+        restaurant(request.restaurantId()),
+        request,
+        place,
+        BasketAvailability.NONE,
+        Vat.NONE,
+        atMillis);
   }
 
   private static Restaurant restaurant(String id) {

@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Test;
 class VatShareTest {
   private static final long DELIVERY_PENCE = 240;
   private static final Vat VAT =
-      new Vat("GB123456789", "Oak", "1 Elvet", ofPercent(20), Map.of("d0", ofPercent(20), "d1", ofPercent(5), "d2", ofPercent(0)));
+      new Vat(
+          "GB123456789",
+          "Oak",
+          "1 Elvet",
+          ofPercent(20),
+          Map.of("d0", ofPercent(20), "d1", ofPercent(5), "d2", ofPercent(0)));
 
   @Test
   void the_shares_give_the_total_whatever_the_discount() {
@@ -31,7 +36,8 @@ class VatShareTest {
   @Test
   void free_delivery_leaves_the_dishes_as_they_are() {
     assertThat(VatShare.of(order("freedel", DELIVERY_PENCE, 600, 210).breakdown()))
-        .containsExactly(new VatShare(ofPercent(20), 600, 100L), new VatShare(ofPercent(5), 210, 10L));
+        .containsExactly(
+            new VatShare(ofPercent(20), 600, 100L), new VatShare(ofPercent(5), 210, 10L));
   }
 
   /** One of each dish, from d0 on. */

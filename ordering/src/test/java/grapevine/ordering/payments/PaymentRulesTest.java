@@ -112,7 +112,9 @@ class PaymentRulesTest {
   @Test
   void what_was_paid_at_the_door_goes_back_by_hand() {
     rules.refund(ORDER, "r", new Refund("a", 700, State.WANTED, "Cold", 1), 1000, List.of());
-    assertThat(rules.refund(ORDER, "r", new Refund("b", 301, State.WANTED, "Cold", 1), 1000, List.of()))
+    assertThat(
+            rules.refund(
+                ORDER, "r", new Refund("b", 301, State.WANTED, "Cold", 1), 1000, List.of()))
         .isEqualTo(new ForcedResult.RefundTooLarge(300));
     rules.ask(new RefreshPayment(ORDER, 1));
     assertThat(refunds()).containsExactly("a 700 BY_HAND");
@@ -172,7 +174,8 @@ class PaymentRulesTest {
   void a_failed_refund_is_not_made_again_and_stays_repaid() {
     take();
     refund("a", 2000);
-    assertThat(rules.repaid(new MarkRefundRepaid(ORDER, "a", null))).isEqualTo(ForcedResult.SUPERSEDED);
+    assertThat(rules.repaid(new MarkRefundRepaid(ORDER, "a", null)))
+        .isEqualTo(ForcedResult.SUPERSEDED);
     Refunded failed = new Refunded("a", 2000, State.FAILED, 1);
     tell(Stage.TAKEN, failed);
     assertThat(book().refundablePence()).isZero();

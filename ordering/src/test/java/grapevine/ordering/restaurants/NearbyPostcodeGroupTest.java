@@ -49,6 +49,7 @@ class NearbyPostcodeGroupTest {
             radiusMetres,
             outcodes,
             20,
-            List.of(), null));
+            List.of(),
+            null));
   }
 }

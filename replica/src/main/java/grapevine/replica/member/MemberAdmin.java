@@ -144,7 +144,9 @@ public final class MemberAdmin {
   public void retireInvited(ProcessIdentity process, Responder answer) {
     String name = process.name();
     if (process.role() == ProcessIdentity.Role.REPLICA_MANAGER
-        && newest(view.report(), name).filter(it -> it.state() != Member.State.RETIRED).isPresent()) {
+        && newest(view.report(), name)
+            .filter(it -> it.state() != Member.State.RETIRED)
+            .isPresent()) {
       answer.refuse(
           409, "ALREADY_JOINED", name + " has joined the cluster: retire it without --not-joined");
     } else if (!retirement.isPossible()) {

@@ -52,7 +52,11 @@ public record Basket(
       String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced) {
     // With two rates, a refund by amount has to be shared, and each share's tax rounded.
     Map<String, TaxRate> rates =
-        Map.of(lines.get(0).itemId(), TaxRate.ofPercent(20), lines.get(1).itemId(), TaxRate.ofPercent(5));
+        Map.of(
+            lines.get(0).itemId(),
+            TaxRate.ofPercent(20),
+            lines.get(1).itemId(),
+            TaxRate.ofPercent(5));
     Vat vat = new Vat("GB123456789", restaurantName, "1 Elvet Bridge", null, rates);
     OrderBillingTerms billing =
         new OrderBillingTerms(PaymentMethod.ONLINE, "", "https://shop.invalid/", vat);

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the books in a {@link PaymentWorkload}: records a driver's hand-ins, cashes up days on which
- * orders are still open, and shows the ledger to a {@link LedgerChecker}.
+ * Keeps the books in a {@link PaymentWorkload}: records a driver's hand-ins, cashes up days on
+ * which orders are still open, and shows the ledger to a {@link LedgerChecker}.
  */
 final class Bookkeeper {
   private static final long ACT_MICROS = 900 * VirtualTimeScheduler.MILLI;
@@ -60,10 +60,19 @@ final class Bookkeeper {
     List<LedgerReport.Day> days = new ArrayList<>();
     // A clock can have been ahead, and an adjustment moves on by one more day.
     BusinessDay last = today().plus(2);
-    for (BusinessDay day = first; !day.date().isAfter(last.date()); day = day.plus(GetTakings.DAYS_MAX)) {
+    for (BusinessDay day = first;
+        !day.date().isAfter(last.date());
+        day = day.plus(GetTakings.DAYS_MAX)) {
       int count = daysOf(day, last);
-      entries.addAll(((LedgerQuery.FoundLedgerEntries) workload.finalAnswer(entries(day, count))).page().items());
-      days.addAll(((GetTakings.FoundTakings) workload.finalAnswer(takings(day, count))).takings().ledger().days());
+      entries.addAll(
+          ((LedgerQuery.FoundLedgerEntries) workload.finalAnswer(entries(day, count)))
+              .page()
+              .items());
+      days.addAll(
+          ((GetTakings.FoundTakings) workload.finalAnswer(takings(day, count)))
+              .takings()
+              .ledger()
+              .days());
     }
     checker.checkAtRest(entries, days);
     entries.forEach(this::count);
@@ -79,12 +88,21 @@ final class Bookkeeper {
       case 4 ->
           client.check(
               entries(first, daysOf(first, today)),
-              answer -> ((LedgerQuery.FoundLedgerEntries) answer).page().items().forEach(checker::checkEntry),
+              answer ->
+                  ((LedgerQuery.FoundLedgerEntries) answer)
+                      .page()
+                      .items()
+                      .forEach(checker::checkEntry),
               () -> {});
       default ->
           client.check(
               takings(first, daysOf(first, today)),
-              answer -> ((GetTakings.FoundTakings) answer).takings().ledger().days().forEach(checker::checkDay),
+              answer ->
+                  ((GetTakings.FoundTakings) answer)
+                      .takings()
+                      .ledger()
+                      .days()
+                      .forEach(checker::checkDay),
               () -> {});
     }
   }
@@ -92,10 +110,13 @@ final class Bookkeeper {
   private void cashUp(BusinessDay day, long countedPence) {
     String name = day.date().toString();
     client.check(
-        new LedgerQuery.PrepareCashUp(PaymentWorkload.RESTAURANT, Workload.OPERATOR, name, workload.nowMillis()),
+        new LedgerQuery.PrepareCashUp(
+            PaymentWorkload.RESTAURANT, Workload.OPERATOR, name, workload.nowMillis()),
         answer -> {
           LedgerQuery.PreparedCashUp totals = (LedgerQuery.PreparedCashUp) answer;
-          CashUp cashUp = new CashUp(totals.amounts(), totals.adjustments(), countedPence, workload.nowMillis());
+          CashUp cashUp =
+              new CashUp(
+                  totals.amounts(), totals.adjustments(), countedPence, workload.nowMillis());
           checker.askedToCashUp(cashUp);
           workload
               .beside(client)
@@ -124,14 +145,22 @@ final class Bookkeeper {
         .update(
             new Request(
                 DerivedIds.callId(client.name, "hand in " + pence),
-                at -> new HandInCash(PaymentWorkload.RESTAURANT, "driver", pence, client.name, workload.nowMillis())),
+                at ->
+                    new HandInCash(
+                        PaymentWorkload.RESTAURANT,
+                        "driver",
+                        pence,
+                        client.name,
+                        workload.nowMillis())),
             isDone -> checker.handedIn(pence, isDone));
   }
 
   private void count(LedgerEntry entry) {
     long taxPence = entry.amounts().taxPence();
     switch (entry.kind()) {
-      case ADJUSTMENT -> workload.reachedIf(!entry.day().equals(entry.adjustedDay()), CoverageMark.LATE_ADJUSTMENT);
+      case ADJUSTMENT ->
+          workload.reachedIf(
+              !entry.day().equals(entry.adjustedDay()), CoverageMark.LATE_ADJUSTMENT);
       case CANCELLATION -> workload.reachedIf(taxPence > 0, CoverageMark.CANCELLATION_REVERSED);
       case REFUND -> workload.reachedIf(taxPence < 0, CoverageMark.TAX_REFUNDED);
       case CASH_HANDED_IN -> workload.reached(CoverageMark.CASH_HANDED_IN);
@@ -151,12 +180,18 @@ final class Bookkeeper {
   }
 
   private GetTakings takings(BusinessDay from, int days) {
-    return new GetTakings(PaymentWorkload.RESTAURANT, Workload.OPERATOR, from.date().toString(), days, workload.nowMillis());
+    return new GetTakings(
+        PaymentWorkload.RESTAURANT,
+        Workload.OPERATOR,
+        from.date().toString(),
+        days,
+        workload.nowMillis());
   }
 
   /** As many of these days as one query can read. */
   private static int daysOf(BusinessDay from, BusinessDay to) {
-    return (int) Math.min(GetTakings.DAYS_MAX, to.date().toEpochDay() - from.date().toEpochDay() + 1);
+    return (int)
+        Math.min(GetTakings.DAYS_MAX, to.date().toEpochDay() - from.date().toEpochDay() + 1);
   }
 
   private BusinessDay today() {

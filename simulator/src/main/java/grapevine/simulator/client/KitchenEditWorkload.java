@@ -154,7 +154,8 @@ final class KitchenEditWorkload extends Workload {
             builtIn.radiusMetres(),
             List.of(),
             builtIn.preparationMinutes(),
-            List.of(), null),
+            List.of(),
+            null),
         atMillis);
   }
 

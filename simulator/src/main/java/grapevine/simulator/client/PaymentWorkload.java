@@ -44,10 +44,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Generates online payments and refunds, to test invariants 34, 35 and 38. Customers pay online, two
- * cooks work, an owner issues refunds, and a {@link Bookkeeper} cashes up, while the real outboxes call a {@link
- * SimulatedPaymentProvider}. At the end, the cooks finish every order, and the clock is
- * fast-forwarded until no work is left. {@link MoneyChecker} and {@link LedgerChecker} check each order.
+ * Generates online payments and refunds, to test invariants 34, 35 and 38. Customers pay online,
+ * two cooks work, an owner issues refunds, and a {@link Bookkeeper} cashes up, while the real
+ * outboxes call a {@link SimulatedPaymentProvider}. At the end, the cooks finish every order, and
+ * the clock is fast-forwarded until no work is left. {@link MoneyChecker} and {@link LedgerChecker}
+ * check each order.
  */
 public final class PaymentWorkload extends Workload {
   static final String RESTAURANT = "pie-shop";
@@ -278,7 +279,8 @@ public final class PaymentWorkload extends Workload {
       cooked.add(purchase);
     }
     boolean isPaidOnline = handed != null && handed.isPaidOnline();
-    Long collectedPence = handed == null || isPaidOnline ? null : Long.valueOf(handed.collectedPence());
+    Long collectedPence =
+        handed == null || isPaidOnline ? null : Long.valueOf(handed.collectedPence());
     who.update(
         new Request(
             DerivedIds.callId(who.name, move + " " + purchase.orderId()),

@@ -33,8 +33,8 @@ import java.util.List;
 
 /**
  * The restaurant owner in a {@link PaymentWorkload}, who is also the cluster's operator. The owner
- * issues refunds by amount and by line, sometimes from two screens concurrently or in the payment provider's dashboard.
- * The owner also repays failed refunds and corrects orders.
+ * issues refunds by amount and by line, sometimes from two screens concurrently or in the payment
+ * provider's dashboard. The owner also repays failed refunds and corrects orders.
  */
 final class RefundingOwner {
   private static final long LOOK_MICROS = 200 * VirtualTimeScheduler.MILLI;
@@ -129,7 +129,8 @@ final class RefundingOwner {
   /**
    * @param byLine null for a refund by amount
    */
-  private void refund(ObservedPurchase purchase, Order seen, long pence, RefundOrder.ByLine byLine) {
+  private void refund(
+      ObservedPurchase purchase, Order seen, long pence, RefundOrder.ByLine byLine) {
     Hash128 hash = DerivedIds.callId(owner.name, "refund " + refunds++);
     String id = DerivedIds.orderId(hash);
     Request request =
@@ -151,16 +152,20 @@ final class RefundingOwner {
     for (int clicks = random.chance(0.2) ? 2 : 1; clicks > 0; clicks--) {
       workload
           .beside(owner)
-          .force(request, result -> result.ifPresent(known -> answered(purchase, id, byLine != null, known)));
+          .force(
+              request,
+              result -> result.ifPresent(known -> answered(purchase, id, byLine != null, known)));
     }
   }
 
-  private void answered(ObservedPurchase purchase, String id, boolean isByLine, ForcedResult result) {
+  private void answered(
+      ObservedPurchase purchase, String id, boolean isByLine, ForcedResult result) {
     boolean isGranted = result instanceof ForcedResult.Done;
     purchase.refundAnswered(id, isGranted);
     workload.reachedIf(isGranted, CoverageMark.REFUND_GRANTED);
     workload.reachedIf(isGranted && isByLine, CoverageMark.REFUNDED_BY_LINE);
-    workload.reachedIf(result instanceof ForcedResult.RefundTooLarge, CoverageMark.REFUND_TOO_LARGE);
+    workload.reachedIf(
+        result instanceof ForcedResult.RefundTooLarge, CoverageMark.REFUND_TOO_LARGE);
   }
 
   private void repay(ObservedPurchase purchase, String refundId) {
@@ -169,7 +174,9 @@ final class RefundingOwner {
     workload
         .beside(owner)
         .force(
-            new Request(hash, at -> new MarkRefundRepaid(purchase.orderId(), refundId, workload.nowMillis())),
+            new Request(
+                hash,
+                at -> new MarkRefundRepaid(purchase.orderId(), refundId, workload.nowMillis())),
             result -> {});
   }
 

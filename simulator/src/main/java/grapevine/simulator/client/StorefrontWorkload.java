@@ -93,7 +93,8 @@ final class StorefrontWorkload extends Workload {
         0,
         List.of(district),
         20,
-        List.of(), null);
+        List.of(),
+        null);
   }
 
   private void answerReview(SequentialClient manager, Consumer<Boolean> whenDone) {

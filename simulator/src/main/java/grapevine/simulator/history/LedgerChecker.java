@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks one restaurant's ledger (invariant 38) against the payment provider's ledger and against
- * what people have done. The checker has its own arithmetic: it posts all amounts to named accounts,
- * as a bookkeeper would.
+ * what people have done. The checker has its own arithmetic: it posts all amounts to named
+ * accounts, as a bookkeeper would.
  */
 public final class LedgerChecker {
   private static final String UNBALANCED = "entry-unbalanced";
@@ -164,13 +164,22 @@ public final class LedgerChecker {
     long restPence = of(left, GROSS);
     long refundedPence =
         order.payment().refunds().stream().mapToLong(OrderPayment.Refunded::pence).sum();
-    require(restPence >= order.totalPence() - refundedPence, WRONG_SALE, what, "has sold too little");
+    require(
+        restPence >= order.totalPence() - refundedPence, WRONG_SALE, what, "has sold too little");
     for (PriceBreakdown.RateTotal whole : order.breakdown().byRate()) {
       long grossPence = of(left, GROSS + whole.rate());
-      require(0 <= grossPence && grossPence <= whole.grossPence(), WRONG_SALE, what, "exceeds " + whole);
+      require(
+          0 <= grossPence && grossPence <= whole.grossPence(),
+          WRONG_SALE,
+          what,
+          "exceeds " + whole);
       long rate = whole.rate().basisPoints();
       long taxPence = (2 * grossPence * rate + 10_000 + rate) / (2 * (10_000 + rate));
-      require(of(left, TAX + whole.rate()) == taxPence, WRONG_TAX, what, "owes " + taxPence + "p at " + whole.rate());
+      require(
+          of(left, TAX + whole.rate()) == taxPence,
+          WRONG_TAX,
+          what,
+          "owes " + taxPence + "p at " + whole.rate());
       restPence -= grossPence;
     }
     require(restPence == 0, WRONG_SALE, what, "has sold something without its rate");
@@ -234,7 +243,9 @@ public final class LedgerChecker {
         accounts.merge(GROSS + rate.rate(), rate.grossPence(), Long::sum);
         accounts.merge(TAX + rate.rate(), rate.taxPence(), Long::sum);
       }
-      amounts.payments().forEach(paid -> accounts.merge(paid.way().name(), paid.pence(), Long::sum));
+      amounts
+          .payments()
+          .forEach(paid -> accounts.merge(paid.way().name(), paid.pence(), Long::sum));
     }
     accounts.values().removeIf(pence -> pence == 0);
     return accounts;

@@ -131,8 +131,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /** What the customer is without, and nobody is told to give back. */
   private long keptPence(Order order) {
-    long refunded =
-        made().filter(Refunded::movesMoney).mapToLong(Refunded::pence).sum();
+    long refunded = made().filter(Refunded::movesMoney).mapToLong(Refunded::pence).sum();
     long repaid =
         order.payment().refunds().stream()
             .filter(shown -> shown.state() == Refund.State.BY_HAND && purchase.isRepaid(shown.id()))

@@ -187,8 +187,7 @@ public final class SimulatedPaymentProvider {
         () -> {
           // Nobody asks about a payment that is finished, so this event must not be lost.
           isFailingARefund = fails;
-          model.endRefund(
-              taken.checkoutId(), refund.id(), fails ? failure : Refund.State.DONE);
+          model.endRefund(taken.checkoutId(), refund.id(), fails ? failure : Refund.State.DONE);
           isFailingARefund = false;
         });
   }

@@ -43,7 +43,8 @@ class LedgerCheckerTest {
 
   @Test
   void the_takings_are_the_sum_of_the_entries() {
-    assertThatThrownBy(() -> checker.checkAtRest(List.of(entry(sale(800, 800))), List.of(day(799, null))))
+    assertThatThrownBy(
+            () -> checker.checkAtRest(List.of(entry(sale(800, 800))), List.of(day(799, null))))
         .hasMessageContaining("penny-lost");
   }
 
@@ -62,7 +63,15 @@ class LedgerCheckerTest {
 
   private static LedgerEntry entry(LedgerAmounts amounts) {
     return new LedgerEntry(
-        "order-0", LedgerEntry.Kind.SALE, DAY + "T18:00:00Z", DAY, "order", "1", null, null, amounts);
+        "order-0",
+        LedgerEntry.Kind.SALE,
+        DAY + "T18:00:00Z",
+        DAY,
+        "order",
+        "1",
+        null,
+        null,
+        amounts);
   }
 
   private static LedgerReport.Day day(long pence, Long countedPence) {

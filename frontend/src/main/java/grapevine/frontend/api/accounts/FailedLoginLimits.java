@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Limits failed logins per account and per IP address, to prevent password guessing. Each
- * front end counts failed logins separately. A login counts as failed until its result is known, so
- * parallel attempts cannot exceed the limit. Thread-safe.
+ * Limits failed logins per account and per IP address, to prevent password guessing. Each front end
+ * counts failed logins separately. A login counts as failed until its result is known, so parallel
+ * attempts cannot exceed the limit. Thread-safe.
  *
  * <p>A login counts twice. The count for the typed name or email address refuses openly, and does
  * not depend on any account. The count for the account joins its name and its address, and only

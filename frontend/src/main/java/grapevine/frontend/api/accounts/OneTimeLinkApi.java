@@ -30,9 +30,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code /v1/links} and {@code /v1/invitations}: creates a one-time link to set up a cluster, invite a person or reset a
- * password, and lists and withdraws invitations. The link's secret is in the URL fragment (after
- * the #), which browsers never send to a server.
+ * {@code /v1/links} and {@code /v1/invitations}: creates a one-time link to set up a cluster,
+ * invite a person or reset a password, and lists and withdraws invitations. The link's secret is in
+ * the URL fragment (after the #), which browsers never send to a server.
  */
 record OneTimeLinkApi(
     ClusterEndpointWrapper calls, OperatorPermissions operators, SessionSigner signer) {
@@ -141,7 +141,8 @@ record OneTimeLinkApi(
   private CompletableFuture<Reply> withdraw(ApiCallContext call) {
     String id = call.request().capture(0);
     if (!id.matches("[0-9a-f]{32}")) {
-      throw ProblemCode.LINK_GONE.refused("This is not the id of a link. Use an id from GET /v1/invitations.");
+      throw ProblemCode.LINK_GONE.refused(
+          "This is not the id of a link. Use an id from GET /v1/invitations.");
     }
     return RedeemLinkApi.find(call, id)
         .thenCompose(

@@ -175,7 +175,12 @@ record OrderCommandApi(ClusterEndpointWrapper calls) {
             isPaidOnline ? true : null,
             collects ? Long.valueOf(found.order().toCollectPence()) : null);
     boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
-    return send(call, command.kind.word(), command.body.body(), facts, isCorrection ? found.order() : null)
+    return send(
+            call,
+            command.kind.word(),
+            command.body.body(),
+            facts,
+            isCorrection ? found.order() : null)
         .thenCompose(
             durability -> {
               Order shown =

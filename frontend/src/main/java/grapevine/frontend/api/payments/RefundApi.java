@@ -132,7 +132,11 @@ record RefundApi(ClusterEndpointWrapper calls) {
       if (asked.quantity() > line.quantity()) {
         throw refusal(
             left.pence(),
-            "Line " + asked.line() + " has " + line.quantity() + " left to refund. The first line is line 0.");
+            "Line "
+                + asked.line()
+                + " has "
+                + line.quantity()
+                + " left to refund. The first line is line 0.");
       }
       pence += line.priceOf(asked.quantity());
     }
@@ -204,7 +208,8 @@ record RefundApi(ClusterEndpointWrapper calls) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
               }
               // It has no effect if somebody else was faster. The answer shows how things stand.
-              Long at = call.level() >= FeatureLevel.SEVENTH ? Long.valueOf(call.nowMillis()) : null;
+              Long at =
+                  call.level() >= FeatureLevel.SEVENTH ? Long.valueOf(call.nowMillis()) : null;
               return call.force(
                   call.callId(), call.requestHash(body), new MarkRefundRepaid(order.id(), id, at));
             })

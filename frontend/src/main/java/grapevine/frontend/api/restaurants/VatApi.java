@@ -96,11 +96,13 @@ record VatApi(ClusterEndpointWrapper calls) {
       for (Menu.Option group : dish.options()) {
         for (Menu.Choice choice : group.choices()) {
           if (choice.pricePence() > 0) {
-            options.add(new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));
+            options.add(
+                new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));
           }
         }
       }
-      return new Dish(dish.id(), dish.category(), dish.name(), vat.percents().get(dish.id()), options);
+      return new Dish(
+          dish.id(), dish.category(), dish.name(), vat.percents().get(dish.id()), options);
     }
   }
 
@@ -119,7 +121,8 @@ record VatApi(ClusterEndpointWrapper calls) {
                   .thenCompose(ready -> call.update(body, set))
                   .thenCompose(
                       done -> call.readBack(new RestaurantQuery.GetVat(now.kitchen.restaurantId())))
-                  .thenApply(seen -> VatSettings.today(call, now.kitchen, seen.answer().vat()).reply());
+                  .thenApply(
+                      seen -> VatSettings.today(call, now.kitchen, seen.answer().vat()).reply());
             });
   }
 

@@ -74,8 +74,11 @@ record VatRequest(
     }
   }
 
-  /** The dishes of the menu by their headings, and the choices that have a price by their dishes. */
-  private record MenuIds(Map<String, List<StaffDishView>> headings, Map<String, Set<String>> choices) {
+  /**
+   * The dishes of the menu by their headings, and the choices that have a price by their dishes.
+   */
+  private record MenuIds(
+      Map<String, List<StaffDishView>> headings, Map<String, Set<String>> choices) {
     static MenuIds of(RestaurantConfiguration kitchen) {
       Map<String, Set<String>> choices = new TreeMap<>();
       for (StaffDishView dish : kitchen.dishes()) {
@@ -126,7 +129,9 @@ record VatRequest(
     RestaurantEditErrors.unless(
         vat.changes().size() <= Vat.RATES_MAX,
         "/rates",
-        "At most " + Vat.RATES_MAX + " rates can wait for their first day. Each dish counts as one.");
+        "At most "
+            + Vat.RATES_MAX
+            + " rates can wait for their first day. Each dish counts as one.");
     return vat;
   }
 
@@ -145,21 +150,27 @@ record VatRequest(
       changes(rates.get(i), menu, today, "/rates/" + i).forEach(add);
       // Stops a request early that would expand to millions of rates. Today's are not planned ones.
       RestaurantEditErrors.unless(
-          last.size() <= 3 * Vat.RATES_MAX, "/rates", "This request changes too many rates at once.");
+          last.size() <= 3 * Vat.RATES_MAX,
+          "/rates",
+          "This request changes too many rates at once.");
     }
     return last.values().stream().sorted(Comparator.comparing(Vat.Change::firstDay)).toList();
   }
 
-  private static List<Vat.Change> changes(Rate rate, MenuIds menu, BusinessDay today, String pointer) {
+  private static List<Vat.Change> changes(
+      Rate rate, MenuIds menu, BusinessDay today, String pointer) {
     check(rate, pointer);
     String day =
-        rate.firstDay == null ? today.date().toString() : day(rate.firstDay, today, pointer + "/firstDay");
+        rate.firstDay == null
+            ? today.date().toString()
+            : day(rate.firstDay, today, pointer + "/firstDay");
     TaxRate percent = rate.percent == null ? null : TaxRate.ofPercent(rate.percent).orElseThrow();
     if (rate.of == Target.DELIVERY || rate.of == Target.SERVICE_FEE) {
       Vat.Subject fee = rate.of == Target.DELIVERY ? Vat.Subject.DELIVERY : Vat.Subject.SERVICE_FEE;
       return List.of(new Vat.Change(day, fee, null, null, percent));
     }
-    Collection<String> dishes = dishes(rate, menu.headings, menu.choices.keySet(), pointer + "/which");
+    Collection<String> dishes =
+        dishes(rate, menu.headings, menu.choices.keySet(), pointer + "/which");
     RestaurantEditErrors.unless(
         rate.option == null || menu.hasChoice(rate.which, rate.option),
         pointer + "/option",
@@ -174,7 +185,8 @@ record VatRequest(
         pointer + "/percent",
         "The VAT rate must be from 0 to 100, with at most two decimals, such as 20 or 13.5.");
     RestaurantEditErrors.unless(
-        (rate.which != null) == Set.of(Target.HEADING, Target.DISH, Target.OPTION).contains(rate.of),
+        (rate.which != null)
+            == Set.of(Target.HEADING, Target.DISH, Target.OPTION).contains(rate.of),
         pointer + "/which",
         "'which' is required if the rate is for a heading, a dish or an option, and not allowed otherwise.");
     RestaurantEditErrors.unless(

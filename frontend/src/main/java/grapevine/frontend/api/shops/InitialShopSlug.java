@@ -64,8 +64,8 @@ public final class InitialShopSlug {
   }
 
   /**
-   * The update carries the result, so no member depends on the library's version. The library spells
-   * each character alone, and so reads Japanese kanji as Chinese.
+   * The update carries the result, so no member depends on the library's version. The library
+   * spells each character alone, and so reads Japanese kanji as Chinese.
    */
   private static String inLatinLetters(String name) {
     if (!ShopSlug.hasOtherScript(name)) {

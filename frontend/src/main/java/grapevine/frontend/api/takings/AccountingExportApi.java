@@ -27,15 +27,21 @@ public record AccountingExportApi(ClusterEndpointWrapper calls) {
 
   public void addTo(Router router) {
     router
-        .bind("exportLedgerEntries", request -> file(request, "ledger", AccountingExportApi::entries), "from", "to")
-        .bind("exportTakings", request -> byDay(request, "takings", LedgerCsv::ofDays), "from", "to")
+        .bind(
+            "exportLedgerEntries",
+            request -> file(request, "ledger", AccountingExportApi::entries),
+            "from",
+            "to")
+        .bind(
+            "exportTakings", request -> byDay(request, "takings", LedgerCsv::ofDays), "from", "to")
         .bind(
             "exportXeroInvoices",
             request -> byDay(request, "xero", new XeroInvoices(request.parameters())::write),
             XeroInvoices.PARAMETERS)
         .bind(
             "exportQuickBooksJournals",
-            request -> byDay(request, "quickbooks", new QuickBooksJournals(request.parameters())::write),
+            request ->
+                byDay(request, "quickbooks", new QuickBooksJournals(request.parameters())::write),
             QuickBooksJournals.PARAMETERS);
   }
 
@@ -44,7 +50,8 @@ public record AccountingExportApi(ClusterEndpointWrapper calls) {
     return file(
         request,
         name,
-        (call, days, takings) -> CompletableFuture.completedFuture(writer.apply(takings.ledger().days())));
+        (call, days, takings) ->
+            CompletableFuture.completedFuture(writer.apply(takings.ledger().days())));
   }
 
   private CompletableFuture<Reply> file(ApiRequest request, String name, Contents contents) {
@@ -65,7 +72,8 @@ public record AccountingExportApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<byte[]> entries(
       ApiCallContext call, TakingsApi.Days days, Takings takings) {
-    if (takings.ledger().kinds().stream().mapToLong(LedgerReport.KindTotal::entries).sum() > ENTRIES_MAX) {
+    if (takings.ledger().kinds().stream().mapToLong(LedgerReport.KindTotal::entries).sum()
+        > ENTRIES_MAX) {
       throw QueryParameters.refusal(
           "These days have more than " + ENTRIES_MAX + " ledger entries. Ask for fewer days.");
     }

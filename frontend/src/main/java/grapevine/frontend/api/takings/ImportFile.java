@@ -72,7 +72,11 @@ final class ImportFile {
         throw QueryParameters.refusal(
             ("%s imports at most %d rows from one file, and these days have more. Export the days"
                     + " up to %s first, and then those from %s.")
-                .formatted(format.program, format.rowsMax, LocalDate.parse(day.day()).minusDays(1), day.day()));
+                .formatted(
+                    format.program,
+                    format.rowsMax,
+                    LocalDate.parse(day.day()).minusDays(1),
+                    day.day()));
       }
       ofDay.forEach(file::add);
     }

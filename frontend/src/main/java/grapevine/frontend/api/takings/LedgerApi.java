@@ -154,7 +154,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     String name = day.date().toString();
     return call.whenOn(FeatureLevel.SEVENTH)
         .thenCompose(
-            ready -> call.ask(new LedgerQuery.PrepareCashUp(restaurantId, call.viewer(), name, now)))
+            ready ->
+                call.ask(new LedgerQuery.PrepareCashUp(restaurantId, call.viewer(), name, now)))
         .thenCompose(
             seen -> {
               LedgerQuery.PreparedCashUp totals = seen.answer();
@@ -185,7 +186,11 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
         || day.date().isBefore(today.plus(-TakingsApi.DAYS_MAX).date())) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/day",
-          "day must be today (" + today.date() + ") or one of the " + TakingsApi.DAYS_MAX + " days before it.");
+          "day must be today ("
+              + today.date()
+              + ") or one of the "
+              + TakingsApi.DAYS_MAX
+              + " days before it.");
     }
     return day;
   }

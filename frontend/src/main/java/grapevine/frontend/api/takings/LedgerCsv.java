@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 final class LedgerCsv {
   private static final List<String> AMOUNTS =
       List.of("Currency", "Part", "VAT rate", "Gross", "Net", "VAT", "Payment method", "Paid");
-  private static final List<String> BEFORE_AMOUNTS = List.of("Day", "Time (London)", "Kind", "Order");
+  private static final List<String> BEFORE_AMOUNTS =
+      List.of("Day", "Time (London)", "Kind", "Order");
   private static final List<String> AFTER_AMOUNTS =
       List.of("Driver", "Driver id", "Adjusted day", "Entry id", "Order id", "Refund id");
 
@@ -36,17 +37,20 @@ final class LedgerCsv {
       Object net = taxPence == null ? null : pounds(grossPence - taxPence);
       Object tax = taxPence == null ? null : pounds(taxPence);
       return new Part(
-          Arrays.asList(Money.CURRENCY, name, percent, pounds(grossPence), net, tax, null, null), null);
+          Arrays.asList(Money.CURRENCY, name, percent, pounds(grossPence), net, tax, null, null),
+          null);
     }
 
     static Part paid(LedgerAmounts.Paid paid) {
       return new Part(
-          Arrays.asList(Money.CURRENCY, "PAYMENT", null, null, null, null, paid.way(), pounds(paid.pence())),
+          Arrays.asList(
+              Money.CURRENCY, "PAYMENT", null, null, null, null, paid.way(), pounds(paid.pence())),
           paid.driverId());
     }
   }
 
-  private final CsvFileWriter file = new CsvFileWriter(joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS));
+  private final CsvFileWriter file =
+      new CsvFileWriter(joined(BEFORE_AMOUNTS, AMOUNTS, AFTER_AMOUNTS));
   private final Map<String, String> driverNames = new HashMap<>();
 
   /**
@@ -60,7 +64,8 @@ final class LedgerCsv {
   static byte[] ofDays(List<LedgerReport.Day> days) {
     CsvFileWriter file = new CsvFileWriter(joined(List.of("Day"), AMOUNTS, List.of()));
     for (LedgerReport.Day day : days) {
-      parts(day.totals()).forEach(part -> file.add(joined(List.of(day.day()), part.cells, List.of())));
+      parts(day.totals())
+          .forEach(part -> file.add(joined(List.of(day.day()), part.cells, List.of())));
     }
     return file.bytes();
   }

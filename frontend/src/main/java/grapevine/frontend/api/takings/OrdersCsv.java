@@ -74,7 +74,11 @@ final class OrdersCsv {
     cells.add(to == null ? "" : phone(to.phone()));
     cells.add(to == null || order.service() == FulfilmentType.COLLECTION ? "" : address(to));
     cells.add(order.postcode() == null ? "" : order.postcode().toString());
-    cells.add(order.lines().stream().filter(line -> line.quantity() > 0).map(OrdersCsv::dish).collect(Collectors.joining(", ")));
+    cells.add(
+        order.lines().stream()
+            .filter(line -> line.quantity() > 0)
+            .map(OrdersCsv::dish)
+            .collect(Collectors.joining(", ")));
     cells.add(order.note());
     for (long pence :
         new long[] {
@@ -131,7 +135,11 @@ final class OrdersCsv {
 
   private static String rate(PriceBreakdown.RateTotal total) {
     return "%s: %s gross, %s net, %s VAT"
-        .formatted(total.rate(), pounds(total.grossPence()), pounds(total.netPence()), pounds(total.taxPence()));
+        .formatted(
+            total.rate(),
+            pounds(total.grossPence()),
+            pounds(total.netPence()),
+            pounds(total.taxPence()));
   }
 
   /**

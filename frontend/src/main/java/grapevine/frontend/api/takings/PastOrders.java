@@ -62,7 +62,8 @@ record PastOrders(ApiCallContext call, String restaurantId) {
           List<Order> orders =
               page.items().stream().takeWhile(order -> !earlier.contains(order.id())).toList();
           boolean continues = page.nextCursor() != null && continuesIn(from, page);
-          return reader.take(new OrderPage(orders, continues ? page.nextCursor() : null), durability)
+          return reader.take(
+                  new OrderPage(orders, continues ? page.nextCursor() : null), durability)
               && continues;
         };
     return read(

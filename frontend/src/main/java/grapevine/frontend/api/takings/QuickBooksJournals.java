@@ -18,14 +18,30 @@ import java.util.List;
  */
 final class QuickBooksJournals {
   static final String[] PARAMETERS = {
-    "from", "to", "salesAccount", "vatAccount", "tipsAccount", "cashAccount", "cardAccount",
-    "doorAccount", "onlineAccount", "outstandingAccount", "prefix"
+    "from",
+    "to",
+    "salesAccount",
+    "vatAccount",
+    "tipsAccount",
+    "cashAccount",
+    "cardAccount",
+    "doorAccount",
+    "onlineAccount",
+    "outstandingAccount",
+    "prefix"
   };
 
   private static final ImportFile.Format FORMAT =
       new ImportFile.Format(
           "QuickBooks",
-          List.of("*JournalNo", "*JournalDate", "*AccountName", "*Debits", "*Credits", "Description", "Currency"),
+          List.of(
+              "*JournalNo",
+              "*JournalDate",
+              "*AccountName",
+              "*Debits",
+              "*Credits",
+              "Description",
+              "Currency"),
           1_000);
 
   private enum Account {
@@ -74,8 +90,7 @@ final class QuickBooksJournals {
 
   byte[] write(List<LedgerReport.Day> days) {
     return file.write(
-        days,
-        day -> lines(day.totals()).stream().map(line -> cells(day, line)).toList());
+        days, day -> lines(day.totals()).stream().map(line -> cells(day, line)).toList());
   }
 
   private static List<Line> lines(LedgerAmounts totals) {

@@ -162,13 +162,13 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
   }
 
   static Reply csv(String contents, Days days, byte[] file) {
-    String name = contents + "-" + days.from.date() + (days.count() > 1 ? "-to-" + days.to.date() : "");
+    String name =
+        contents + "-" + days.from.date() + (days.count() > 1 ? "-to-" + days.to.date() : "");
     return Reply.of(200, "text/csv; charset=utf-8", file)
         .with("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
   }
 
-  record ShownTakings(
-      String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {
+  record ShownTakings(String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {
     static ShownTakings of(String restaurantId, Days days, Takings all) {
       return new ShownTakings(
           restaurantId,

@@ -79,11 +79,20 @@ final class XeroInvoices {
     List<List<Object>> lines = new ArrayList<>();
     for (LedgerAmounts.Rate part : totals.rates()) {
       String description = "Sales at " + part.rate() + " VAT";
-      lines.add(line(day, description, sales, nameOf(part.rate()), part.grossPence(), pounds(part.taxPence())));
+      lines.add(
+          line(
+              day,
+              description,
+              sales,
+              nameOf(part.rate()),
+              part.grossPence(),
+              pounds(part.taxPence())));
     }
     if (totals.unratedPence() != 0) {
-      String rate = file.required("unratedTaxRate", "the tax rate for sales that have no stated rate");
-      lines.add(line(day, "Sales with no stated VAT rate", sales, rate, totals.unratedPence(), null));
+      String rate =
+          file.required("unratedTaxRate", "the tax rate for sales that have no stated rate");
+      lines.add(
+          line(day, "Sales with no stated VAT rate", sales, rate, totals.unratedPence(), null));
     }
     if (totals.tipPence() != 0) {
       String tips = file.required("tipsAccount", "the account code for tips");
@@ -95,14 +104,20 @@ final class XeroInvoices {
   private String nameOf(TaxRate rate) {
     return rateNames.containsKey(rate)
         ? rateNames.get(rate)
-        : file.lacks("taxRate=" + rate.percent() + "=NAME", "the name of the " + rate + " tax rate");
+        : file.lacks(
+            "taxRate=" + rate.percent() + "=NAME", "the name of the " + rate + " tax rate");
   }
 
   /**
    * @param tax null to let Xero compute it
    */
   private List<Object> line(
-      LedgerReport.Day day, String description, String account, String rate, long grossPence, BigDecimal tax) {
+      LedgerReport.Day day,
+      String description,
+      String account,
+      String rate,
+      long grossPence,
+      BigDecimal tax) {
     Object[] cells = new Object[HEADINGS.size()];
     cells[HEADINGS.indexOf("*ContactName")] = file.optional("contact").orElse("Daily takings");
     cells[HEADINGS.indexOf("*InvoiceNumber")] = file.number(day);

@@ -160,7 +160,8 @@ class LinkTest {
     assertThat(takeaway.operator().ids("/v1/invitations")).containsExactly(idOf(operator));
     HttpAnswer first = takeaway.owner().get(ofStaff() + "&limit=1");
     assertThat(first.json().toString()).contains("DRIVER", "Oak").doesNotContain(newer);
-    HttpAnswer last = takeaway.owner().get(ofStaff() + "&limit=1&cursor=" + first.text("nextCursor"));
+    HttpAnswer last =
+        takeaway.owner().get(ofStaff() + "&limit=1&cursor=" + first.text("nextCursor"));
     assertThat(last.json().findValuesAsText("id")).containsExactly(idOf(older));
     assertThat(last.json().path("nextCursor").isNull()).isTrue();
   }

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 class MailApiTest extends MailFixture {
   @Test
   void a_confirmation_has_the_vat_by_rate() {
-    String vat = "{'number':'123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':13.5}]}";
+    String vat =
+        "{'number':'123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':13.5}]}";
     done(takeaway.owner().put(takeaway.path() + "/vat", vat));
 
     String order = takeaway.place(guest(ANN));

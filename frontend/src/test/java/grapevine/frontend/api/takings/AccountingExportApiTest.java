@@ -53,8 +53,11 @@ class AccountingExportApiTest {
   }
 
   @Test
-  void days_and_entries_have_gross_net_and_vat_for_each_rate_and_none_without_a_rate() throws IOException {
-    refundOnFriday(completed(shop.basket(pie, salad, bag).put("tipPence", 50)), "'lines':[{'line':0,'quantity':1}]");
+  void days_and_entries_have_gross_net_and_vat_for_each_rate_and_none_without_a_rate()
+      throws IOException {
+    refundOnFriday(
+        completed(shop.basket(pie, salad, bag).put("tipPence", 50)),
+        "'lines':[{'line':0,'quantity':1}]");
 
     assertThat(owner().download(path("/takings/export" + WEEK)).lines())
         .containsExactly(
@@ -66,7 +69,14 @@ class AccountingExportApiTest {
             "2027-01-11,GBP,PAYMENT,,,,,CASH,15.90",
             "2027-01-15,GBP,RATED,20,-12.00,-10.00,-2.00,,",
             "2027-01-15,GBP,PAYMENT,,,,,CASH,-12.00");
-    assertThat(cells("/ledger/export?from=2027-01-01&to=2027-12-31", "Time (London)", "Kind", "Gross", "VAT", "Paid"))
+    assertThat(
+            cells(
+                "/ledger/export?from=2027-01-01&to=2027-12-31",
+                "Time (London)",
+                "Kind",
+                "Gross",
+                "VAT",
+                "Paid"))
         .containsExactly(
             "2027-01-11 18:00|SALE|12.00|2.00|",
             "2027-01-11 18:00|SALE|3.10|0.00|",
@@ -82,7 +92,8 @@ class AccountingExportApiTest {
     shop.issueVoucher("FREE", 310, 1, 1);
     completed(shop.basket(salad).put("voucher", "FREE"));
 
-    assertThat(cells("/ledger/export", "Kind", "Part", "Gross")).containsExactly("SALE|NOTHING|0.00");
+    assertThat(cells("/ledger/export", "Kind", "Part", "Gross"))
+        .containsExactly("SALE|NOTHING|0.00");
   }
 
   @Test
@@ -100,7 +111,8 @@ class AccountingExportApiTest {
   void a_name_like_a_formula_stays_text_beside_a_negative_number() throws IOException {
     refundOnFriday(completed(shop.basket(pie)), "'pence':100");
 
-    assertThat(cells("/takings/xero?contact=-1", "*ContactName", "*UnitAmount")).containsExactly("'-1|-1.00");
+    assertThat(cells("/takings/xero?contact=-1", "*ContactName", "*UnitAmount"))
+        .containsExactly("'-1|-1.00");
   }
 
   @Test
@@ -110,7 +122,14 @@ class AccountingExportApiTest {
     done(owner().post("/v1/orders/" + id + "/shorten", "{'lines':[{'line':1,'quantity':0}]}"));
     completed(shop.basket(bag));
 
-    assertThat(cells("/orders/export", "Dishes", "Currency", "VAT (\u00a3)", "No stated rate (\u00a3)", "VAT by rate"))
+    assertThat(
+            cells(
+                "/orders/export",
+                "Dishes",
+                "Currency",
+                "VAT (\u00a3)",
+                "No stated rate (\u00a3)",
+                "VAT by rate"))
         .containsExactlyInAnyOrder(
             "1 x Pie, 1 x Salad|GBP|2.00|0.00|"
                 + "20%: 12.00 gross, 10.00 net, 2.00 VAT; 0%: 3.10 gross, 3.10 net, 0.00 VAT",
@@ -121,8 +140,17 @@ class AccountingExportApiTest {
   void xero_gets_one_invoice_a_day_which_is_negative_on_a_day_of_refunds() throws IOException {
     refundOnFriday(completed(shop.basket(pie, salad)), "'lines':[{'line':0,'quantity':1}]");
 
-    assertThat(owner().download(path("/takings/xero" + WEEK))).startsWith("*ContactName,EmailAddress,");
-    assertThat(cells("/takings/xero" + WEEK, "*InvoiceNumber", "*InvoiceDate", "*UnitAmount", "*AccountCode", "*TaxType", "TaxAmount"))
+    assertThat(owner().download(path("/takings/xero" + WEEK)))
+        .startsWith("*ContactName,EmailAddress,");
+    assertThat(
+            cells(
+                "/takings/xero" + WEEK,
+                "*InvoiceNumber",
+                "*InvoiceDate",
+                "*UnitAmount",
+                "*AccountCode",
+                "*TaxType",
+                "TaxAmount"))
         .containsExactly(
             "GV-20270111|11/01/2027|12.00|200|20% (VAT on Income)|2.00",
             "GV-20270111|11/01/2027|3.10|200|Zero Rated Income|0.00",
@@ -138,8 +166,16 @@ class AccountingExportApiTest {
     for (String wrong : List.of("13.5", "13.5%3D", "101%3DHigh", "13.555%3DOdd", "Low%3D5")) {
       assertThat(refusal(file + "&taxRate=" + wrong)).contains("like 13.5=Reduced rate");
     }
-    String stated = "&taxRate=13,5+%25+%3D+Reduced&unratedTaxRate=No+VAT&tipsAccount=825&salesAccount=4000&prefix=OAK";
-    assertThat(cells(file + stated, "*InvoiceNumber", "*UnitAmount", "*AccountCode", "*TaxType", "TaxAmount"))
+    String stated =
+        "&taxRate=13,5+%25+%3D+Reduced&unratedTaxRate=No+VAT&tipsAccount=825&salesAccount=4000&prefix=OAK";
+    assertThat(
+            cells(
+                file + stated,
+                "*InvoiceNumber",
+                "*UnitAmount",
+                "*AccountCode",
+                "*TaxType",
+                "TaxAmount"))
         .containsExactly(
             "OAK20270111|11.35|4000|Reduced|1.35",
             "OAK20270111|0.30|4000|No VAT|",
@@ -148,14 +184,17 @@ class AccountingExportApiTest {
 
   @Test
   @Tag("slow")
-  void a_period_that_is_too_long_for_xero_is_refused_with_the_day_at_which_to_split_it() throws IOException {
+  void a_period_that_is_too_long_for_xero_is_refused_with_the_day_at_which_to_split_it()
+      throws IOException {
     for (int day = 0; day < 100; day++) {
       shop.setClock(LocalDate.parse(MONDAY).plusDays(day) + "T18:00:00Z");
       completed(shop.basket(pie, salad, soup, bag).put("tipPence", 50));
     }
-    String file = "/takings/xero?taxRate=13.5%3DLow&unratedTaxRate=None&tipsAccount=825&from=" + MONDAY;
+    String file =
+        "/takings/xero?taxRate=13.5%3DLow&unratedTaxRate=None&tipsAccount=825&from=" + MONDAY;
 
-    assertThat(refusal(file + "&to=2027-12-31")).contains("500 rows", "up to 2027-04-19", "from 2027-04-20");
+    assertThat(refusal(file + "&to=2027-12-31"))
+        .contains("500 rows", "up to 2027-04-19", "from 2027-04-20");
     assertThat(owner().rows(path(file + "&to=2027-04-19"))).hasSize(495);
     assertThat(owner().rows(path("/ledger/export?from=" + MONDAY + "&to=2027-12-31"))).hasSize(600);
   }
@@ -164,14 +203,17 @@ class AccountingExportApiTest {
   void quickbooks_gets_journal_entries_that_balance_without_negative_amounts() throws IOException {
     String id = completed(shop.basket(pie, salad));
     shop.setClock("2027-01-12T12:00:00Z");
-    done(Person.account(frontEnd, "boss", Role.OPERATOR).post("/v1/orders/" + id + "/cancel", "{'reason':'Wrong'}"));
+    done(
+        Person.account(frontEnd, "boss", Role.OPERATOR)
+            .post("/v1/orders/" + id + "/cancel", "{'reason':'Wrong'}"));
     refundOnFriday(id, "'pence':1510");
     String file = "/takings/quickbooks" + WEEK;
 
     assertThat(refusal(file))
         .contains("cashAccount", "salesAccount", "vatAccount", "outstandingAccount")
         .doesNotContain("tipsAccount", "onlineAccount");
-    assertThat(owner().download(path(file + ACCOUNTS + "&outstandingAccount=Debts:Refunds")).lines())
+    assertThat(
+            owner().download(path(file + ACCOUNTS + "&outstandingAccount=Debts:Refunds")).lines())
         .containsExactly(
             "*JournalNo,*JournalDate,*AccountName,*Debits,*Credits,Description,Currency",
             "GV-20270111,11/01/2027,Cash,15.10,,Takings: cash,GBP",
@@ -189,7 +231,8 @@ class AccountingExportApiTest {
   @Test
   void the_files_need_level_7() {
     frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
-    for (String file : List.of("/ledger/export", "/takings/export", "/takings/xero", "/takings/quickbooks")) {
+    for (String file :
+        List.of("/ledger/export", "/takings/export", "/takings/xero", "/takings/quickbooks")) {
       assertThat(owner().get(path(file)).refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
     }
   }

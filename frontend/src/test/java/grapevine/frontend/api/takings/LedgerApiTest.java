@@ -70,7 +70,8 @@ class LedgerApiTest {
     assertThat(ledger.at("/totals/outstandingPence").asLong()).isZero();
     assertThat(rows(ledger.path("ways"), "way", "pence")).containsExactly("CASH 1560");
     assertThat(ledger.path("cashInTillPence").asLong()).isEqualTo(1560);
-    assertThat(rows(ledger.path("hours"), "hour", "sales", "grossPence")).containsExactly("18 1 1560");
+    assertThat(rows(ledger.path("hours"), "hour", "sales", "grossPence"))
+        .containsExactly("18 1 1560");
   }
 
   @Test
@@ -128,7 +129,8 @@ class LedgerApiTest {
     JsonNode notes = creditNotes(id);
     assertThat(notes.path("items")).hasSize(1);
     assertThat(rates(notes.at("/items/0"))).containsExactly("20 1080 900 180", "0 279 279 0");
-    assertThat(rows(notes.at("/items/0/lines"), "name", "quantity")).containsExactly("Pie 1", "Salad 1");
+    assertThat(rows(notes.at("/items/0/lines"), "name", "quantity"))
+        .containsExactly("Pie 1", "Salad 1");
     assertThat(refund(id, lines(1, 1)).refusal()).isEqualTo("409 REFUND_TOO_LARGE");
     assertThat(refund(id, lines(0, 2)).refusal()).isEqualTo("409 REFUND_TOO_LARGE");
     assertThat(refund(id, "'pence':1," + lines(0, 1)).refusal()).isEqualTo("400 FIELD_INVALID");
@@ -142,11 +144,20 @@ class LedgerApiTest {
     RefundOrder.ByLine theSalad = new RefundOrder.ByLine(List.of(new RefundedLine(1, 1)), 0);
     RefundOrder other =
         new RefundOrder(
-            id, shop.id(), "other", 310, 1510, ActorRole.OPERATOR, "Limp", frontEnd.nowMillis(), theSalad);
+            id,
+            shop.id(),
+            "other",
+            310,
+            1510,
+            ActorRole.OPERATOR,
+            "Limp",
+            frontEnd.nowMillis(),
+            theSalad);
     Person owner = owner();
     frontEnd.cluster().beforeNextDecision(() -> frontEnd.cluster().force(other));
 
-    HttpAnswer late = owner.post("/v1/orders/" + id + "/refunds", "{'reason':'Limp'," + lines(1, 1) + "}");
+    HttpAnswer late =
+        owner.post("/v1/orders/" + id + "/refunds", "{'reason':'Limp'," + lines(1, 1) + "}");
 
     assertThat(late.refusal()).isEqualTo("409 REFUND_CONFLICT");
     assertThat(rates(ledger(MONDAY).path("totals"))).containsExactly("20 1200 1000 200");
@@ -183,7 +194,9 @@ class LedgerApiTest {
     done(refund(id, "'pence':1200"));
     goTo(FRIDAY);
 
-    done(operator().post("/v1/orders/" + id + "/shorten", "{" + lines(0, 0) + ",'reason':'No pie'}"));
+    done(
+        operator()
+            .post("/v1/orders/" + id + "/shorten", "{" + lines(0, 0) + ",'reason':'No pie'}"));
 
     JsonNode notes = creditNotes(id).path("items");
     assertThat(rows(notes, "day", "state", "totalPence", "taxPence"))
@@ -205,7 +218,9 @@ class LedgerApiTest {
 
     goTo(TUESDAY);
     payments.provider().endRefund(checkout, refund, Refund.State.FAILED);
-    payments.provider().dispute(checkout, new ProviderStatus.Dispute("dp", 900, "needs_response", 1));
+    payments
+        .provider()
+        .dispute(checkout, new ProviderStatus.Dispute("dp", 900, "needs_response", 1));
     payments.ask(id);
     goTo(FRIDAY);
     payments.provider().dispute(checkout, new ProviderStatus.Dispute("dp", 900, "won", 1));
@@ -240,8 +255,10 @@ class LedgerApiTest {
     payments.run();
 
     String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/takings";
-    assertThat(rows(done(operator().get(path)).at("/ledger/kinds"), "kind", "grossPence", "paidPence"))
-        .containsExactly("SALE 2035 0", "PAYMENT 0 2035", "CANCELLATION -2000 0", "REFUND -35 -2035");
+    assertThat(
+            rows(done(operator().get(path)).at("/ledger/kinds"), "kind", "grossPence", "paidPence"))
+        .containsExactly(
+            "SALE 2035 0", "PAYMENT 0 2035", "CANCELLATION -2000 0", "REFUND -35 -2035");
   }
 
   @Test
@@ -254,7 +271,8 @@ class LedgerApiTest {
     String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/hand-ins";
     JsonNode takings = done(operator().post(path, "{'driverId':'cat','pence':2000}"));
 
-    assertThat(rows(takings.at("/ledger/drivers"), "owesPence", "notStatedPence")).containsExactly("0 35");
+    assertThat(rows(takings.at("/ledger/drivers"), "owesPence", "notStatedPence"))
+        .containsExactly("0 35");
     assertThat(takings.at("/ledger/cashInTillPence").asLong()).isEqualTo(2000);
   }
 
@@ -269,7 +287,8 @@ class LedgerApiTest {
     frontEnd.cluster().loseMajority();
     done(post("/hand-ins", "{'driverId':'cat','pence':2120}"));
     assertThat(drivers(MONDAY)).containsExactly("cat 400");
-    assertThat(post("/cash-ups", "{'day':'" + MONDAY + "'}").refusal()).isEqualTo("503 NO_MAJORITY");
+    assertThat(post("/cash-ups", "{'day':'" + MONDAY + "'}").refusal())
+        .isEqualTo("503 NO_MAJORITY");
     frontEnd.cluster().regainMajority();
     goTo(FRIDAY);
     assertThat(drivers(MONDAY)).containsExactly("cat 400");
@@ -277,8 +296,10 @@ class LedgerApiTest {
 
     assertThat(drivers(MONDAY)).isEmpty();
     assertThat(ledger(MONDAY).path("cashInTillPence").asLong()).isEqualTo(2520);
-    for (String wrong : List.of("'dan','pence':1", "'cat','pence':0", "'cat','pence':1,'day':'2027-01-16'")) {
-      assertThat(post("/hand-ins", "{'driverId':" + wrong + "}").refusal()).isEqualTo("400 FIELD_INVALID");
+    for (String wrong :
+        List.of("'dan','pence':1", "'cat','pence':0", "'cat','pence':1,'day':'2027-01-16'")) {
+      assertThat(post("/hand-ins", "{'driverId':" + wrong + "}").refusal())
+          .isEqualTo("400 FIELD_INVALID");
     }
   }
 
@@ -329,7 +350,9 @@ class LedgerApiTest {
 
     List<String> kinds = new ArrayList<>();
     String path = "/ledger?limit=2&from=" + MONDAY + "&to=2027-06-01";
-    for (JsonNode page = shop.get(path); ; page = shop.get(path + "&cursor=" + page.path("nextCursor").asText())) {
+    for (JsonNode page = shop.get(path);
+        ;
+        page = shop.get(path + "&cursor=" + page.path("nextCursor").asText())) {
       kinds.addAll(rows(page.path("items"), "kind"));
       if (page.path("nextCursor").isNull()) {
         break;
@@ -405,14 +428,18 @@ class LedgerApiTest {
   }
 
   private List<String> days(String from) {
-    return ledger(from).path("days").valueStream()
+    return ledger(from)
+        .path("days")
+        .valueStream()
         .map(day -> day.path("day").asText() + " " + day.at("/totals/grossPence"))
         .toList();
   }
 
   /** The kind, gross, tax and outstanding amount of each entry. */
   private List<String> entries(String from) {
-    return shop.get("/ledger?from=" + from).path("items").valueStream()
+    return shop.get("/ledger?from=" + from)
+        .path("items")
+        .valueStream()
         .map(
             entry ->
                 "%s %s %s %s"

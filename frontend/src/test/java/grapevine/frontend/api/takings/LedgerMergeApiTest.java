@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Events that arrive late, or from a front end whose clock is behind, add entries and edit none. */
+/**
+ * Events that arrive late, or from a front end whose clock is behind, add entries and edit none.
+ */
 class LedgerMergeApiTest {
   private static final String DAY = "2027-01-11";
 
@@ -63,7 +65,8 @@ class LedgerMergeApiTest {
   void below_level_7_a_completion_does_not_say_what_was_collected() {
     threePiesCollected(FeatureLevel.SIXTH);
 
-    assertThat(frontEnd.cluster().rows().stream().flatMap(row -> row.as(OrderCommand.class).stream()))
+    assertThat(
+            frontEnd.cluster().rows().stream().flatMap(row -> row.as(OrderCommand.class).stream()))
         .isNotEmpty()
         .allMatch(command -> command.level() <= FeatureLevel.SIXTH);
   }
@@ -129,7 +132,8 @@ class LedgerMergeApiTest {
   }
 
   private Operation shortening(String id, int pies) {
-    List<RemoveOrderItems.RemainingQuantity> left = List.of(new RemoveOrderItems.RemainingQuantity(0, pies));
+    List<RemoveOrderItems.RemainingQuantity> left =
+        List.of(new RemoveOrderItems.RemainingQuantity(0, pies));
     return new RemoveOrderItems(id, left, null, --behindMillis);
   }
 

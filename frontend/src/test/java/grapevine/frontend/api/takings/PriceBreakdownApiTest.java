@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Quotes, orders and receipts show one breakdown, at the rates of the day that the order is for. */
+/**
+ * Quotes, orders and receipts show one breakdown, at the rates of the day that the order is for.
+ */
 class PriceBreakdownApiTest {
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
 
@@ -44,7 +46,8 @@ class PriceBreakdownApiTest {
     assertThat(lines(placed(delivery(salad))))
         .containsExactly("DISH 400 0 0 0", "DELIVERY_FEE 240 0 0 0", "SERVICE_FEE 50 0 0 0");
     assertThat(lines(placed(delivery(pie))))
-        .containsExactly("DISH 1200 0 20 200", "DELIVERY_FEE 240 0 20 40", "SERVICE_FEE 60 0 20 10");
+        .containsExactly(
+            "DISH 1200 0 20 200", "DELIVERY_FEE 240 0 20 40", "SERVICE_FEE 60 0 20 10");
     JsonNode mixed = placed(delivery(pie, salad).put("tipPence", 100));
     assertThat(shares(mixed)).containsExactly("20 1440 240", "0 480 0", "- 100 -");
     JsonNode receipt = delivered(mixed);

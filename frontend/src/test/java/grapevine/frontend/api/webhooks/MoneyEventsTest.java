@@ -68,9 +68,7 @@ class MoneyEventsTest {
     String checkout = payments.statement(id).checkoutId();
     payments.provider().refundAtProvider(checkout, 100);
     payments.ask(id);
-    payments
-        .provider()
-        .endRefund(checkout, payments.book(id).refunds().get(0).id(), end);
+    payments.provider().endRefund(checkout, payments.book(id).refunds().get(0).id(), end);
     payments.ask(id);
     payments.ask(id);
 

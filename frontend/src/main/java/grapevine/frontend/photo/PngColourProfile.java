@@ -35,7 +35,8 @@ record PngColourProfile(ByteBuffer chunk) {
   }
 
   private byte[] unpacked() throws IOException {
-    InputStream in = new ByteArrayInputStream(chunk.array(), chunk.position(), chunk.remaining());
+    int start = chunk.arrayOffset() + chunk.position();
+    InputStream in = new ByteArrayInputStream(chunk.array(), start, chunk.remaining());
     int letter;
     do {
       letter = in.read();

@@ -103,7 +103,7 @@ record RefundApi(ClusterEndpointWrapper calls) {
               // The first attempt of a retried request has used up the lines.
               boolean isRetry =
                   find(order, id).isPresent()
-                      || seen.answer().items().stream().anyMatch(it -> it.refundId().equals(id));
+                      || seen.answer().items().stream().anyMatch(it -> id.equals(it.refundId()));
               Long pence =
                   isRetry || order.refundablePence() == 0 ? null : price(wish.lines(), left);
               RefundOrder.ByLine lines = new RefundOrder.ByLine(wish.lines(), left.journalItems());

@@ -205,6 +205,20 @@ class LedgerApiTest {
   }
 
   @Test
+  void a_dish_can_be_refunded_after_a_correction_that_has_its_own_credit_note() {
+    String id = collected(shop.basket(pie, salad));
+    done(refund(id, "'pence':1200"));
+    done(
+        operator()
+            .post("/v1/orders/" + id + "/shorten", "{" + lines(0, 0) + ",'reason':'No pie'}"));
+
+    done(refund(id, lines(1, 1)));
+
+    assertThat(rows(creditNotes(id).path("items"), "totalPence"))
+        .containsExactly("1200", "0", "310");
+  }
+
+  @Test
   void a_failed_refund_and_a_won_dispute_are_new_entries_with_their_own_dates() {
     String id = payments.held(Person.guest(frontEnd));
     frontEnd.cluster().move(id, OrderStatus.READY);

@@ -223,13 +223,11 @@ public record Receipt(
       notes.add(explainFee("delivery fee", delivery.get(0)));
     }
     List<PriceBreakdown.Line> service = ofKind(breakdown, PriceBreakdown.Kind.SERVICE_FEE);
-    if (service.stream().anyMatch(line -> line.rate() != null)) {
+    if (!service.isEmpty()) {
       notes.add(explainFee("service fee", service.get(0)));
-      if (order.tipPence() > 0) {
-        notes.add("A tip is outside the scope of VAT.");
-      }
-    } else if (order.serviceFeePence() + order.tipPence() > 0) {
-      notes.add("No rate is stated for service fees and tips.");
+    }
+    if (order.tipPence() > 0) {
+      notes.add("A tip is outside the scope of VAT.");
     }
     // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
     MoneyReceivedReport money = MoneyReceivedReport.of(order);

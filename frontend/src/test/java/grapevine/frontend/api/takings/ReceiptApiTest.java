@@ -54,7 +54,9 @@ class ReceiptApiTest {
     assertThat(receipt.path("totalPence").asLong()).isEqualTo(933 + 468 + 150);
     assertThat(shares(receipt)).containsExactly("20 933 156", "0 468 0", "- 150 -");
     assertThat(rows(receipt.path("paid"), "way", "pence")).containsExactly("AT_DOOR 1551");
-    assertThat(receipt.path("notes").toString()).contains("in proportion", "fees and tips");
+    assertThat(receipt.path("notes").toString())
+        .contains("in proportion", "tip is outside")
+        .doesNotContain("No rate");
   }
 
   @Test

@@ -238,6 +238,23 @@ class WebhookApiTest {
   }
 
   @Test
+  void a_till_gets_the_orders_breakdown_and_its_vat_by_rate() {
+    String vat =
+        "{'number':'123456789','address':'1 Elvet','rates':[{'of':'ALL_DISHES','percent':13.5}]}";
+    done(owner.put(takeaway.path() + "/vat", vat));
+    String till = register("");
+
+    JsonNode order = done(owner.get("/v1/orders/" + takeaway.place(Person.guest(frontEnd))));
+
+    assertThat(typesOf(till)).containsExactly("order.placed");
+    JsonNode data = sent.get(0).body.path("data");
+    assertThat(data.at("/vat/0/percent").asText()).isEqualTo("13.5");
+    assertThat(data.at("/breakdown/currency").asText()).isEqualTo("GBP");
+    assertThat(data.path("vat").toString()).isEqualTo(order.path("vat").toString());
+    assertThat(data.path("breakdown").toString()).isEqualTo(order.path("breakdown").toString());
+  }
+
+  @Test
   void the_contract_names_every_type() {
     assertThat(frontEnd.get("/openapi.json").json().at("/components/schemas/WebhookEventType/enum"))
         .extracting(JsonNode::asText)

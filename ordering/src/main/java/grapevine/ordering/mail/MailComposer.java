@@ -22,8 +22,10 @@ record MailComposer(Action action, Settings settings, Recipient to, MailTokensAn
 
   /**
    * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
-   *     dishes and its reason. Without them, no part of it is text that somebody can choose
-   * @param replyTo the restaurant's address; null if it has stated none
+   *     dishes and its reason. Without them, somebody can choose no text but {@code replyTo}
+   * @param replyTo the restaurant's address; null if it has stated none. An answer can quote the
+   *     links. The order's link shows nothing that the restaurant lacks, and no link opens an
+   *     account
    */
   Mail ofOrder(
       Notification notification, Order now, OrderStatusText news, boolean quotes, String replyTo) {

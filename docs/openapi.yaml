@@ -354,7 +354,7 @@ paths:
       security: [{session: []}]
       description: One request searches up to 2,000 orders. If there may be more matches, `nextCursor` continues the search.
       parameters:
-        - {name: q, in: query, schema: {type: string, minLength: 2, maxLength: 100}, example: KD471,
+        - {name: q, in: query, schema: {type: string, minLength: 2, maxLength: 100}, examples: {byNumber: {value: KD471}},
           description: 'Required unless `from` is given. Without it, all orders of the period are listed'}
         - {name: from, in: query, schema: {type: string, format: date}, description: Excludes orders before this day}
         - {name: to, in: query, schema: {type: string, format: date}, description: Excludes orders after this day}

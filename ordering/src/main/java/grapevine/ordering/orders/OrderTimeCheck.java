@@ -60,7 +60,8 @@ public record OrderTimeCheck(
   /** Names a time that would be taken: the next after the wanted one, or else the first of all. */
   private String advice() {
     Long wanted = timing.wantedAtMillis();
-    return firstFree(wanted == null ? nowMillis : wanted)
+    return Optional.ofNullable(wanted)
+        .flatMap(this::firstFree)
         .or(() -> firstFree(nowMillis))
         .map(at -> "you can order for " + london(at))
         .orElse("no time is free in the next 14 days");

@@ -41,6 +41,7 @@ class ConcurrentOperationsTest {
   private static final int BEFORE = 8;
   private static final int MANY = 14;
   private static final int INTERLEAVINGS = 200;
+  private static final int SEEDS_OF_COPIES = 10;
   private static final int SEEDS_ON_DISK = 20;
   private static final int QUICK_SEEDS_ON_DISK = 3;
 
@@ -159,6 +160,20 @@ class ConcurrentOperationsTest {
     }
   }
 
+  /** The tests of all pairs rely on this when they execute the earlier records only once. */
+  @Test
+  void a_copy_goes_on_like_its_original() {
+    for (long seed = 1; seed <= SEEDS_OF_COPIES; seed++) {
+      GeneratedRecords records = new GeneratedRecords(new SplittableRandom(seed));
+      List<LogRecord> before = records.some(BEFORE);
+      List<LogRecord> then = records.some(BEFORE);
+      OneReplica copy = continued(executed(OneReplica::new, before, List.of()), then);
+      assertThat(copy.state())
+          .as("seed %d", seed)
+          .isEqualTo(executed(OneReplica::new, before, then).state());
+    }
+  }
+
   @Test
   @Tag("slow")
   void any_order_of_many_operations_with_some_of_them_again_gives_the_same_state() {
@@ -185,6 +200,12 @@ class ConcurrentOperationsTest {
       Supplier<OneReplica> newReplica, List<LogRecord> before, List<LogRecord> then) {
     OneReplica replica = newReplica.get();
     before.forEach(replica::execute);
+    then.forEach(replica::execute);
+    return replica;
+  }
+
+  private static OneReplica continued(OneReplica base, List<LogRecord> then) {
+    OneReplica replica = base.copy();
     then.forEach(replica::execute);
     return replica;
   }
@@ -218,28 +239,28 @@ class ConcurrentOperationsTest {
   /**
    * Pairs each operation with the one that is {@code seed} places further in the list, so as many
    * consecutive seeds as there are operations cover all pairs. The pairs of a round follow the same
-   * earlier records, so that the reads of the queries are recorded only once.
+   * earlier records, so that these are executed, and the reads of the queries recorded, only once.
    */
   private static final class PairRound {
-    private final Supplier<OneReplica> newReplica;
     private final List<Side> sides;
     private final int seed;
     private final SplittableRandom random;
     private final GeneratedRecords records;
     private final List<LogRecord> before;
+    private final OneReplica base;
 
     PairRound(Supplier<OneReplica> newReplica, List<Side> sides, int seed) {
-      this.newReplica = newReplica;
       this.sides = sides;
       this.seed = seed;
       this.random = new SplittableRandom(seed);
       this.records = new GeneratedRecords(random);
       this.before = records.some(BEFORE);
+      this.base = executed(newReplica, before, List.of());
     }
 
     /** Asks only the queries that read something that the pair has changed. */
     Optional<String> firstDifference() {
-      return firstDifference(new QueryReads(executed(newReplica, before, List.of()))::affectedIn);
+      return firstDifference(new QueryReads(base)::affectedIn);
     }
 
     Optional<String> firstDifference(Function<List<OneReplica>, List<Payload>> queriesFor) {
@@ -249,8 +270,7 @@ class ConcurrentOperationsTest {
           continue;
         }
         List<List<LogRecord>> orders = ordersOf(sides.get(i), sides.get(partner));
-        List<OneReplica> replicas =
-            orders.stream().map(order -> executed(newReplica, before, order)).toList();
+        List<OneReplica> replicas = orders.stream().map(order -> continued(base, order)).toList();
         List<Payload> queries = queriesFor.apply(replicas);
         List<OneReplica.State> states = replicas.stream().map(each -> each.state(queries)).toList();
         if (!states.stream().allMatch(states.get(0)::equals)) {

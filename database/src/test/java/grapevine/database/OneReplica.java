@@ -4,12 +4,16 @@ import grapevine.common.Json;
 import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.execution.OrderingState;
+import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.places.OpenDataMode;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
+import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.TableRowReader;
+import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -18,6 +22,9 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What one replica manager has executed, all of it recent, and what it answers. */
@@ -39,6 +46,9 @@ class OneReplica {
 
   private final OrderingState value;
 
+  /** Every row that was stored, also those that others have replaced, by sequence number. */
+  private final SortedMap<Long, OperationRow> stored = new TreeMap<>();
+
   /** Null if every answer is computed from the rows. */
   private final QueryCaches memory;
 
@@ -56,7 +66,7 @@ class OneReplica {
   }
 
   OneReplica() {
-    this.value = new OrderingState(RowsOnDisk.NONE, 0, 0, row -> {});
+    this.value = new OrderingState(RowsOnDisk.NONE, 0, 0, this::note);
     this.memory = null;
   }
 
@@ -64,6 +74,47 @@ class OneReplica {
   OneReplica(QueryCaches lasting) {
     this.value = new OrderingState(RowsOnDisk.NONE, 0, 0, lasting::executed);
     this.memory = lasting;
+  }
+
+  private OneReplica(OneReplica original) {
+    OrderingState from = original.value;
+    RowsOnDisk atStart =
+        new RowsOnDisk() {
+          /** A new state reads its feature level here. Later, the recent rows come first. */
+          @Override
+          public Optional<OperationRow> find(CallId callId) {
+            return from.recent().newest(callId);
+          }
+
+          @Override
+          public boolean hasOrphans() {
+            return from.openWork().hasOrphans();
+          }
+        };
+    this.value = new OrderingState(atStart, from.sequence(), from.digest(), this::note);
+    this.memory = null;
+    stored.putAll(original.stored);
+    RecentRows recent = value.recent();
+    for (OperationRow row : stored.values()) {
+      recent.put(row);
+      from.recent()
+          .orders()
+          .find(row.callId(), from.sequence(), OrderProgress.class)
+          .ifPresent(order -> recent.orders().putNew(row.callId(), order, from.sequence()));
+    }
+    from.recent().listings().all().forEach(recent.listings()::add);
+  }
+
+  /**
+   * Has the same rows, lists and open orders, for much less than it costs to execute the same
+   * records. The original must have no caches, and must execute nothing more.
+   */
+  OneReplica copy() {
+    return new OneReplica(this);
+  }
+
+  private void note(OperationRow row) {
+    stored.put(row.sequence(), row);
   }
 
   void execute(LogRecord record) {
@@ -119,6 +170,15 @@ class OneReplica {
       super();
     }
 
+    private FirstStays(FirstStays original) {
+      super(original);
+    }
+
+    @Override
+    OneReplica copy() {
+      return new FirstStays(this);
+    }
+
     @Override
     void execute(LogRecord record) {
       if (record.origin().equals(MemberId.FORCED) || !hasExecuted(record)) {
@@ -133,6 +193,16 @@ class OneReplica {
 
     ListsAsTheyCame() {
       super();
+    }
+
+    private ListsAsTheyCame(ListsAsTheyCame original) {
+      super(original);
+      this.came = original.came;
+    }
+
+    @Override
+    OneReplica copy() {
+      return new ListsAsTheyCame(this);
     }
 
     @Override

@@ -39,6 +39,7 @@ public final class Ledger {
   private volatile long leadMillis;
   private boolean isBalanceLow;
   private boolean hasManagedPayments;
+  private boolean isManagedPaymentsUnknown;
 
   /** An object in a list, and the payment that it belongs to. */
   record Listed(String id, Payment payment) {}
@@ -95,6 +96,11 @@ public final class Ledger {
   /** As on some new accounts: Stripe is the seller in each session that does not opt out. */
   public synchronized void setManagedPayments(boolean isDefault) {
     hasManagedPayments = isDefault;
+  }
+
+  /** As if the API version refused the parameter {@code managed_payments} as unknown. */
+  public synchronized void setManagedPaymentsUnknown(boolean isUnknown) {
+    isManagedPaymentsUnknown = isUnknown;
   }
 
   /** The newest refund that has not failed yet fails. One that has succeeded can fail too. */
@@ -185,6 +191,10 @@ public final class Ledger {
 
   synchronized boolean hasManagedPayments() {
     return hasManagedPayments;
+  }
+
+  synchronized boolean isManagedPaymentsUnknown() {
+    return isManagedPaymentsUnknown;
   }
 
   synchronized Payment open(String account, Payment.Terms terms) {

@@ -50,7 +50,7 @@ record StripeOperationHandlers(Ledger ledger, String baseUrl) {
   private Payment.Terms terms(FormParameters form) {
     form.oneOf("mode", List.of("payment"));
     String managed = "managed_payments[enabled]";
-    if (form.has(managed)
+    if (form.has(managed) && !ledger.isManagedPaymentsUnknown()
         ? form.oneOf(managed, List.of("true", "false")).equals("true")
         : ledger.hasManagedPayments()) {
       throw StripeApiException.invalid(

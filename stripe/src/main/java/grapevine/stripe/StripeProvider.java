@@ -2,6 +2,7 @@ package grapevine.stripe;
 
 import com.stripe.Stripe;
 import com.stripe.StripeClient;
+import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.Dispute;
 import com.stripe.model.HasId;
@@ -46,6 +47,7 @@ public final class StripeProvider implements PaymentProvider {
   private static final Duration CALL_MAX = Duration.ofSeconds(10);
 
   private static final String REFUNDS = "latest_charge.refunds";
+  private static final String MANAGED_PAYMENTS = "managed_payments";
   private static final String INTENT_AND_REFUNDS = "payment_intent." + REFUNDS;
   private static final long PAGE = ProviderListPage.LINES_MAX;
 
@@ -79,9 +81,28 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public ProviderStatus open(CheckoutParameters checkout, String key) throws Failure {
-    RequestOptions options = write(checkout, key);
-    return call(
-        () -> statement(checkout, stripe.checkout().sessions().create(session(checkout), options)));
+    return call(() -> statement(checkout, create(checkout, key)));
+  }
+
+  /**
+   * Some new accounts make Stripe the seller by default, and then refuse our session unless it opts
+   * out. Stripe documents the parameter only for later API versions than the library's, so a
+   * session is created without it if Stripe calls it unknown.
+   */
+  private Session create(CheckoutParameters checkout, String key) throws StripeException {
+    SessionCreateParams optingOut =
+        session(checkout).putExtraParam(MANAGED_PAYMENTS, Map.of("enabled", false)).build();
+    try {
+      return stripe.checkout().sessions().create(optingOut, write(checkout, key));
+    } catch (InvalidRequestException refusal) {
+      if (!Objects.toString(refusal.getMessage(), "")
+          .contains("unknown parameter: " + MANAGED_PAYMENTS)) {
+        throw refusal;
+      }
+      // Other parameters need another key, or a repeated call would conflict with this one.
+      RequestOptions options = write(checkout, key + "/unmanaged");
+      return stripe.checkout().sessions().create(session(checkout).build(), options);
+    }
   }
 
   @Override
@@ -223,7 +244,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /** It has no {@code expires_at}: that would differ between two tries with the same key. */
-  private SessionCreateParams session(CheckoutParameters checkout) {
+  private SessionCreateParams.Builder session(CheckoutParameters checkout) {
     LineItem.PriceData price =
         LineItem.PriceData.builder()
             .setCurrency("gbp")
@@ -233,9 +254,6 @@ public final class StripeProvider implements PaymentProvider {
             .build();
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
-        // Some new accounts make Stripe the seller by default, and then refuse this session. The
-        // library has no method for the parameter yet.
-        .putExtraParam("managed_payments", Map.of("enabled", false))
         // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
         .addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD)
         .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())
@@ -247,8 +265,7 @@ public final class StripeProvider implements PaymentProvider {
                 .build())
         .putAllMetadata(metadata(checkout))
         .setSuccessUrl(checkout.returnUrl())
-        .setCancelUrl(checkout.returnUrl())
-        .build();
+        .setCancelUrl(checkout.returnUrl());
   }
 
   private ProviderStatus statement(CheckoutParameters checkout, Session session) throws Failure {

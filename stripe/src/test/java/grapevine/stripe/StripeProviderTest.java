@@ -332,6 +332,17 @@ class StripeProviderTest {
   }
 
   @Test
+  void one_page_opens_although_stripe_does_not_know_managed_payments() throws Failure {
+    ledger.setManagedPaymentsUnknown(true);
+
+    ProviderStatus opened = provider.open(ORDER, "open");
+
+    assertThat(opened.url()).isNotNull();
+    assertThat(provider.open(ORDER, "open")).isEqualTo(opened);
+    assertThat(ledger.payments()).hasSize(1);
+  }
+
+  @Test
   void an_error_that_stripe_repeats_from_its_key_is_told_from_a_new_one() {
     standIn.faults().next(StripeOperation.OPEN, Fault.ERROR_BEFORE);
 

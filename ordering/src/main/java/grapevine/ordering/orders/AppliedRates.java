@@ -31,7 +31,10 @@ record AppliedRates(
     boolean isFreeDelivery) {
   static final AppliedRates NONE = new AppliedRates(Map.of(), List.of(), null, null, false, false);
 
-  /** The only voucher for free delivery that levels 1 to 6 had. Their orders kept only its code. */
+  /**
+   * The only voucher for free delivery that levels 1 to 6 had. Their orders kept only its code. A
+   * voucher that a restaurant or an operator has issued is always an amount off the food.
+   */
   private static final String FREE_DELIVERY_CODE = "FREEDEL";
 
   /** A chosen option with a rate of its own, and what it adds to the price of one portion. */

@@ -40,6 +40,13 @@ class VatShareTest {
             new VatShare(ofPercent(20), 600, 100L), new VatShare(ofPercent(5), 210, 10L));
   }
 
+  @Test
+  void an_issued_voucher_is_for_the_dishes_although_it_resembles_free_delivery() {
+    assertThat(order("NOFEE", DELIVERY_PENCE, 600, 210).breakdown().hasFreeDelivery()).isFalse();
+    assertThat(order("FREEDEL", DELIVERY_PENCE - 1, 600, 210).breakdown().hasFreeDelivery())
+        .isFalse();
+  }
+
   /** One of each dish, from d0 on. */
   private static Order order(String voucher, long discountPence, long... prices) {
     List<QuotedLine> lines = new ArrayList<>();

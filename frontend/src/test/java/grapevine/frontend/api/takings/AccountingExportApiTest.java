@@ -10,6 +10,7 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.takings.HandInCash;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
@@ -184,9 +185,9 @@ class AccountingExportApiTest {
 
   @Test
   @Tag("slow")
-  void a_period_that_is_too_long_for_xero_is_refused_with_the_day_at_which_to_split_it()
+  void a_period_that_is_too_long_for_a_program_is_refused_with_the_day_at_which_to_split_it()
       throws IOException {
-    for (int day = 0; day < 100; day++) {
+    for (int day = 0; day < 125; day++) {
       shop.setClock(LocalDate.parse(MONDAY).plusDays(day) + "T18:00:00Z");
       completed(shop.basket(pie, salad, soup, bag).put("tipPence", 50));
     }
@@ -196,7 +197,26 @@ class AccountingExportApiTest {
     assertThat(refusal(file + "&to=2027-12-31"))
         .contains("500 rows", "up to 2027-04-19", "from 2027-04-20");
     assertThat(owner().rows(path(file + "&to=2027-04-19"))).hasSize(495);
-    assertThat(owner().rows(path("/ledger/export?from=" + MONDAY + "&to=2027-12-31"))).hasSize(600);
+    assertThat(owner().rows(path("/ledger/export?from=" + MONDAY + "&to=2027-12-31"))).hasSize(750);
+
+    String journals = "/takings/quickbooks?tipsAccount=Tips" + ACCOUNTS + "&from=" + MONDAY;
+    assertThat(refusal(journals + "&to=2027-12-31"))
+        .contains("1000 rows", "up to 2027-05-14", "from 2027-05-15");
+    assertThat(owner().rows(path(journals + "&to=2027-05-14"))).hasSize(992);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_period_with_more_than_50_000_entries_is_refused_and_a_part_of_it_is_not()
+      throws IOException {
+    for (int entry = 0; entry < 50_000; entry++) {
+      frontEnd.cluster().make(new HandInCash(shop.id(), "cat", 1, "owner", frontEnd.nowMillis()));
+    }
+    shop.setClock("2027-01-12T12:00:00Z");
+    frontEnd.cluster().make(new HandInCash(shop.id(), "cat", 1, "owner", frontEnd.nowMillis()));
+
+    assertThat(refusal("/ledger/export" + WEEK)).contains("50000 ledger entries", "fewer days");
+    assertThat(cells("/ledger/export", "Kind")).containsOnly("CASH_HANDED_IN");
   }
 
   @Test

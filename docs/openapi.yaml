@@ -588,8 +588,9 @@ paths:
       tags: [kitchen]
       summary: Get a restaurant's takings for up to 366 days (owner, managers, operators)
       description: >-
-        A refund or an operator's correction counts on its own day, where a correction can make a figure negative. Those from below feature level 7
-        count on the day of their order. After a restart, the first report on a busy year can be slow.
+        The figures of completed orders count each order as it is now, on the order's day. In `money` and `ledger`, a refund counts on its own day,
+        and in `ledger` an operator's correction does too. Those from below feature level 7 count on the day of their order. After a restart, the
+        first report on a busy year can be slow.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
@@ -734,6 +735,30 @@ paths:
         {$ref: '#/components/parameters/NumberPrefix'}]
       responses:
         '200': {$ref: '#/components/responses/CsvFile'}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/cash-owed':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listCashOwed
+      tags: [kitchen]
+      summary: List the cash that drivers have not handed in (owner, managers, couriers, operators)
+      description: >-
+        The list covers the last 31 business days; `ledger.drivers` of the takings covers any period. A hand-in settles its own day first, and then
+        the driver's oldest days. Nothing is owed for orders from below feature level 7. Couriers see only what they owe themselves.
+      x-roles: [its-owner, its-manager, COURIER, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: One item for each driver and day, the oldest day first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CashOwed'}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -2143,7 +2168,7 @@ paths:
       x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
       responses:
         '200':
-          description: One credit note for each refund that is made or owed, the oldest first.
+          description: The credit notes, the oldest first.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CreditNotes'}}}
@@ -6811,7 +6836,7 @@ components:
             properties: {way: {$ref: '#/components/schemas/Way'}, orders: {type: integer}, totalPence: {type: integer}}
         toCardsPence: {type: integer, minimum: 0, description: Refunds that Stripe has paid to cards}
         byHandPence: {type: integer, minimum: 0, description: Refunds that the restaurant has paid itself}
-        leftPence: {type: integer, description: 'The money received, minus `toCardsPence` and `byHandPence`'}
+        leftPence: {type: integer, description: 'The money received, minus `toCardsPence` and `byHandPence`. Negative if the refunds are larger'}
         underWayPence: {type: integer, minimum: 0, description: Refunds that are pending at Stripe}
         owedPence: {type: integer, minimum: 0, description: 'Refunds that have failed'}
         unpaidPence: {type: integer, minimum: 0,
@@ -7006,12 +7031,12 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         from: {type: string, format: date}
         to: {type: string, format: date}
-        orders: {type: integer, description: The number of completed orders. Only completed orders are included in the totals}
-        totalPence: {type: integer}
-        tipPence: {type: integer}
-        deliveryFeePence: {type: integer}
-        serviceFeePence: {type: integer, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
-        discountPence: {type: integer}
+        orders: {type: integer, minimum: 0, description: The number of completed orders. Only completed orders are included in the totals}
+        totalPence: {type: integer, minimum: 0}
+        tipPence: {type: integer, minimum: 0}
+        deliveryFeePence: {type: integer, minimum: 0}
+        serviceFeePence: {type: integer, minimum: 0, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
+        discountPence: {type: integer, minimum: 0}
         open: {type: integer, minimum: 0, description: 'Orders that are not finished yet'}
         ledger: {$ref: '#/components/schemas/LedgerReport', description: 'Absent below feature level 7'}
         money: {$ref: '#/components/schemas/MoneyTaken', description: 'Absent below feature level 6'}
@@ -7145,7 +7170,7 @@ components:
           description: 'Cash that was collected at the counter or handed in by drivers, less refunds in cash. It excludes AT_DOOR and any float'}
         drivers:
           type: array
-          description: The drivers who hold money from this period
+          description: 'The drivers who hold money from this period. The cash of orders from below feature level 7 counts as handed in'
           items:
             type: object
             additionalProperties: false
@@ -7184,6 +7209,23 @@ components:
             additionalProperties: false
             required: [hour, sales, grossPence]
             properties: {hour: {type: integer, minimum: 0, maximum: 23}, sales: {type: integer}, grossPence: {type: integer}}
+    CashOwed:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [day, driverId, owesPence, notStatedPence]
+            properties:
+              day: {type: string, format: date}
+              driverId: {type: string}
+              name: {type: string}
+              owesPence: {$ref: '#/components/schemas/Pence', description: The cash of this day that is not handed in}
+              notStatedPence: {$ref: '#/components/schemas/Pence', description: 'Collected at the door, but not recorded as cash or card'}
     HandInRequest:
       type: object
       additionalProperties: false
@@ -7224,13 +7266,15 @@ components:
       additionalProperties: false
       description: >-
         `totalPence` is the sum of the `rates`, `unratedPence`, `tipPence` and `overpaidPence`. A correction that only moves earlier refunds to other
-        rates has a note with a total of 0, and without `refundId` and `state`.
+        rates has a note with a total of 0, and without `refundId` and `state`. If a refund is cancelled, its note stays, and a note with negative
+        amounts and without those two fields reverses it.
       required: [number, orderId, at, day, seller, lines, totalPence, taxPence, rates, unratedPence, tipPence, overpaidPence]
       properties:
-        number: {type: string, description: "The order's number, and the count of the refund"}
+        number: {type: string, description: "The order's number, and the count of the note"}
         orderId: {$ref: '#/components/schemas/Id'}
         refundId: {$ref: '#/components/schemas/Id'}
-        state: {enum: [WANTED, PENDING, DONE, FAILED, BY_HAND]}
+        state: {enum: [WANTED, PENDING, DONE, FAILED, BY_HAND, CANCELLED]}
+        reverses: {type: string, description: The number of the credit note that this one reverses}
         at: {$ref: '#/components/schemas/Time'}
         day: {type: string, format: date, description: The business day on which the refund counts}
         reason: {type: string}
@@ -7247,13 +7291,13 @@ components:
             additionalProperties: false
             required: [line, name, quantity]
             properties: {line: {type: integer}, name: {type: string}, quantity: {type: integer, minimum: 1}}
-        totalPence: {$ref: '#/components/schemas/Pence'}
+        totalPence: {type: integer}
         taxPence: {type: integer}
         rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'},
-          description: 'Positive, unless a correction has moved an earlier refund to another rate'}
+          description: 'Positive, unless the note is a reversal or a correction has moved an earlier refund to another rate'}
         unratedPence: {type: integer}
         tipPence: {type: integer}
-        overpaidPence: {$ref: '#/components/schemas/Pence', description: 'Money that was never due, and so has no tax'}
+        overpaidPence: {type: integer, description: 'Money that was never due, and so has no tax'}
     RefundRequest:
       type: object
       additionalProperties: false
@@ -8293,6 +8337,7 @@ components:
         reason: {type: string, description: Why the restaurant or an operator ended the order}
         money: {type: string, description: Sentences that say what has been paid and what will be refunded}
         receipt: {$ref: '#/components/schemas/Receipt'}
+        creditNotes: {type: array, items: {$ref: '#/components/schemas/CreditNote'}, description: 'Absent if the order has no refund, and below feature level 7'}
     Mails:
       type: object
       additionalProperties: false

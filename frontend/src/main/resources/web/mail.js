@@ -8,7 +8,7 @@ import {call} from './shared/dish-facts.js';
 import {button, field, fill, h, notice, submitted, trying} from './shared/dom.js';
 import {isOver, statusText} from './shared/format.js';
 import {address, progress, start} from './shared/router.js';
-import {receiptPaper} from './takings/receipt-paper.js';
+import {creditNotePaper, receiptPaper} from './takings/receipt-paper.js';
 
 const REFRESH_MILLIS = 20_000;
 
@@ -16,7 +16,7 @@ async function orderView({argument: secret, leaving}) {
   const look = () => ask('/v1/mail-links/order', {secret}, {signal: leaving});
   const news = h('div', {id: 'news', role: 'status'});
   const live = h('p', {class: 'soft small'});
-  const paper = h('div');
+  const paper = h('div', {tabindex: -1});
   let now = await look();
   const [isOwn] = await Promise.all([isOwnOrder(now.receipt.orderId, leaving), brandAs(now.restaurantId, now.restaurantName)]);
   if (isOwn) {
@@ -24,6 +24,11 @@ async function orderView({argument: secret, leaving}) {
     return progress();
   }
   const elsewhere = h('p', {class: 'hint'}, 'To cancel or message the restaurant, open ', h('a', {href: '/#/orders'}, 'your orders'), ' on the device you ordered from, or log in.');
+  // One paper is shown at a time, so that each prints on its own.
+  const showReceipt = () => fill(paper, receiptPaper(now.receipt, 'h2'),
+    h('p', {class: 'actions', id: 'credit-notes'}, now.creditNotes?.map(note => opener(`Credit note ${note.number}`, () => showNote(note)))));
+  const showNote = note => fill(paper, creditNotePaper(note, now.receipt, opener('View receipt', showReceipt), 'h2'));
+  const opener = (label, open) => button(label, () => (open(), paper.focus()), {class: 'quiet'});
   let shown = '';
   const show = () => {
     elsewhere.hidden = isOver(now.receipt.status);
@@ -33,7 +38,7 @@ async function orderView({argument: secret, leaving}) {
       fill(news, h('p', {}, h('strong', {}, statusText(now.receipt.status))), stepsOf(now.service, now.receipt.status, now.reached),
         now.reason && h('p', {}, 'Reason: ', h('bdi', {}, now.reason)),
         now.expected && h('p', {}, now.expected), h('p', {}, now.money), now.phone && h('p', {id: 'contact'}, 'Call the restaurant: ', call(now.phone)));
-      fill(paper, receiptPaper(now.receipt, 'h2'));
+      showReceipt();
     }
   };
   const follow = async () => {

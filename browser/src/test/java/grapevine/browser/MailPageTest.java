@@ -68,7 +68,7 @@ class MailPageTest {
     Customer.sayWhere(browser);
     browser.type("#email", "Ada <ADA@example.org>");
     browser.click("#place");
-    Customer.placed(browser);
+    String order = Customer.placed(browser);
     browser.visit(link("ada@example.org", "/mail#/order/"));
     browser.awaitText("#cancel", "Cancel order");
     signUp();
@@ -81,10 +81,28 @@ class MailPageTest {
     assertThat(browser.text("h1")).endsWith(" at " + browser.text(".bar .name"));
     Workers.look(browser, "the order behind a mail's link");
     browser.picture("mail-order");
+    readCreditNote(order);
 
     browser.visit(link("ada@example.org", "/mail#/stop/"));
     browser.click("#stop");
     browser.awaitText("#said", "You are unsubscribed.");
+  }
+
+  private void readCreditNote(String order) {
+    Workers.owner(home, "Olga");
+    Workers.employ(home, "Dev", "DRIVER");
+    String[] owner = Workers.session(home, "Olga");
+    String[] driver = Workers.session(home, "Dev");
+    List.of("accept", "prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
+    List.of("claim", "pick-up", "deliver").forEach(step -> Workers.move(home, order, step, driver));
+    Customer.post(
+        home + "/v1/orders/" + order + "/refunds", "{\"pence\":300,\"reason\":\"Cold\"}", owner);
+
+    browser.run("location.reload()");
+    browser.click("#credit-notes button");
+    browser.awaitText("#sums", "Total credited \u00a33.00");
+    browser.click("//button[.='View receipt']");
+    browser.awaitText("#credit-notes", "-C1");
   }
 
   private void signUp() {

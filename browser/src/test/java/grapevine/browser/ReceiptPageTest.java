@@ -105,7 +105,15 @@ class ReceiptPageTest {
     try (Browser driver = Browser.open(Browser.PHONE)) {
       Workers.logIn(driver, home + "/courier", "Dev");
       driver.click("a[href='#/finished']");
-      driver.awaitText(".hand-in", "Cash to hand in: " + PayOnlineTest.pounds(collectedPence));
+      driver.awaitText(".taken", "Taken in cash: " + PayOnlineTest.pounds(collectedPence));
+      driver.awaitText("#owed", PayOnlineTest.pounds(collectedPence) + " to hand in");
+
+      Customer.post(
+          home + "/v1/restaurants/" + Customer.RESTAURANT + "/hand-ins",
+          "{\"driverId\":%s,\"pence\":%d}".formatted(corrected.path("courier"), collectedPence),
+          Workers.session(home, "Olga"));
+      driver.run("location.reload()");
+      driver.awaitText("#owed", "nothing to hand in");
     }
   }
 

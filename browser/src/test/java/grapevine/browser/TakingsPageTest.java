@@ -53,7 +53,9 @@ class TakingsPageTest {
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(
         "%s/kitchen#/money/%s?from=%s"
-            .formatted(home, Customer.RESTAURANT, BusinessDay.at(placedMillis).date()));
+            .formatted(home, Customer.RESTAURANT, BusinessDay.at(placedMillis).plus(-1).date()));
+    browser.awaitText("#debts", "Dev still owes " + PayOnlineTest.pounds(totalPence));
+    browser.click("#debts a");
 
     browser.awaitText("#net-takings", PayOnlineTest.pounds(totalPence));
     browser.awaitText("#vat", "20%");

@@ -136,6 +136,7 @@ class OrderLedgerTest {
         assertThat(longer).as("no entry changes").startsWith(entries.toArray(LedgerEntry[]::new));
         entries = longer;
         requireBounds(sum(entries));
+        requireSameTax(soldTax, sum(entries));
       }
       sync();
       if (order().refundablePence() > 0) {
@@ -178,15 +179,20 @@ class OrderLedgerTest {
           .isLessThanOrEqualTo(paidPence);
     }
 
+    /** The credit notes lag behind the ledger only while a correction is not repaid. */
+    private void requireSameTax(long soldTax, LedgerAmounts left) {
+      List<CreditNote> notes = notes().items();
+      if (notes.stream().mapToLong(CreditNote::totalPence).sum() == paidPence - left.grossPence()) {
+        assertThat(notes.stream().mapToLong(CreditNote::taxPence).sum())
+            .isEqualTo(soldTax - left.taxPence());
+      }
+    }
+
     private void requireCreditNotes(long soldTax) {
       List<CreditNote> notes = notes().items();
       assertThat(notes.stream().mapToLong(CreditNote::totalPence).sum()).isEqualTo(paidPence);
       assertThat(notes).allMatch(note -> note.overpaidPence() == 0);
-      // A cancelled refund loses its note, and may have taken a penny of rounding with it.
-      if (payment().refunds().size()
-          == notes.stream().filter(note -> note.refundId() != null).count()) {
-        assertThat(notes.stream().mapToLong(CreditNote::taxPence).sum()).isEqualTo(soldTax);
-      }
+      assertThat(notes.stream().mapToLong(CreditNote::taxPence).sum()).isEqualTo(soldTax);
     }
 
     /** The index finds every entry on its day. */

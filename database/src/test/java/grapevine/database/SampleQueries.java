@@ -153,6 +153,7 @@ final class SampleQueries {
       all.add(
           new LedgerQuery.ListLedgerEntries(
               restaurant, OPERATOR, today, 1, LIMIT, null, Universe.NOW));
+      all.add(new LedgerQuery.GetCashOwed(restaurant, OPERATOR, Universe.NOW));
       all.add(new LedgerQuery.PrepareCashUp(restaurant, OPERATOR, today, Universe.NOW));
     }
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));

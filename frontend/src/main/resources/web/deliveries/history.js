@@ -1,6 +1,7 @@
 // A courier's delivery history, with each day's tips and cash. It shows no customer details.
 
 import {lastStep} from '../orders/cards.js';
+import {cashOwedTo, owedText} from '../payments/cash-owed.js';
 import {collected} from '../payments/due.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h} from '../shared/dom.js';
@@ -12,23 +13,39 @@ const PAGE = 50;
 export async function historyView({leaving}) {
   const days = h('div', {id: 'days'});
   const more = h('div', {'aria-live': 'polite'});
+  const owed = h('div', {id: 'owed', 'aria-live': 'polite'});
   const finished = new Map();
+  const asked = new Set();
+  /** One restaurant at a time, because each answer reads a month of its books. Below feature level 7 there is no answer. */
+  const loadOwed = async () => {
+    for (const {restaurantId, restaurantName, method, collectedPence} of [...finished.values()]) {
+      if (collectedPence > 0 && method !== 'CARD_AT_DOOR' && !asked.has(restaurantId)) {
+        asked.add(restaurantId);
+        owed.append(await cashOwedTo(restaurantId, {signal: leaving}).then(debts => toHandIn(restaurantName, debts),
+          () => h('p', {class: 'soft'}, 'Ask ', h('bdi', {}, restaurantName), ' how much cash you still have to hand in.')));
+      }
+    }
+  };
   const load = async cursor => {
     const page = await get(withQuery('/v1/deliveries/history', {limit: PAGE, cursor}), {signal: leaving});
     page.items.forEach(order => finished.set(order.id, brief(order)));
     const all = byDay([...finished.values()]);
     fill(days, all.map(([date, deliveries], index) => day(date, deliveries, Boolean(page.nextCursor) && index === all.length - 1)));
+    loadOwed();
     const older = page.nextCursor && button('Show older deliveries', () => load(page.nextCursor).catch(
       problem => fill(more, complaint(problem), older)), {id: 'older'});
     fill(more, older ?? (finished.size === 0 && h('p', {}, 'You have not completed any deliveries yet.')));
   };
   await load(null);
-  return [h('h1', {}, 'Delivery history'), h('p', {class: 'soft small'}, 'Each trading day ends at 04:00 UK time.'), days, more];
+  return [h('h1', {}, 'Delivery history'), h('p', {class: 'soft small'}, 'Each trading day ends at 04:00 UK time.'), owed, days, more];
 }
+
+const toHandIn = (restaurantName, debts) => h('p', {}, h('bdi', {}, restaurantName), ': ',
+  debts.length > 0 ? h('strong', {}, `${owedText(debts)} to hand in`) : 'nothing to hand in', ' from the last 31 days.');
 
 /** Only an order that has arrived brings its tip. */
 const brief = order => ({
-  id: order.id, number: order.number, restaurantName: order.restaurantName, status: order.status,
+  id: order.id, number: order.number, restaurantId: order.restaurantId, restaurantName: order.restaurantName, status: order.status,
   at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' ? order.tipPence : 0,
   method: order.payment?.method, collectedPence: collected(order),
 });
@@ -50,19 +67,19 @@ function day(date, deliveries, isCut) {
   return h('section', {class: 'panel editor'},
     h('div', {class: 'row'}, h('h2', {}, dayOf(`${date}T12:00Z`, new Date(`${today()}T12:00Z`))),
       h('strong', {class: 'tips'}, isCut && 'At least ', `${plural(arrived, 'delivery', 'deliveries')}, ${money(tips)} in tips`)),
-    handIn(deliveries, isCut),
+    taken(deliveries, isCut),
     h('ul', {class: 'plain'}, deliveries.map(each => h('li', {class: 'line', 'data-finished': each.id},
       h('span', {}, `${clock(each.at)} · ${each.number} · `, h('bdi', {}, each.restaurantName)),
       h('span', {}, each.status !== 'COMPLETED' ? statusText(each.status) : each.tipPence > 0 ? `Tip ${money(each.tipPence)}` : 'No tip')))));
 }
 
 /** The same sums as the restaurant sees in its takings. */
-function handIn(deliveries, isCut) {
+function taken(deliveries, isCut) {
   const sum = isWanted => deliveries.filter(each => isWanted(each.method)).reduce((all, each) => all + each.collectedPence, 0);
   const parts = [
-    ['Cash to hand in', sum(method => method === 'CASH')],
+    ['Taken in cash', sum(method => method === 'CASH')],
     ['Taken by card', sum(method => method === 'CARD_AT_DOOR')],
     ['Payment method not recorded', sum(method => method !== 'CASH' && method !== 'CARD_AT_DOOR')],
   ].filter(([, pence]) => pence > 0).map(([label, pence]) => `${label}: ${isCut ? 'at least ' : ''}${money(pence)}.`);
-  return parts.length > 0 && h('p', {class: 'hand-in'}, h('strong', {}, parts.join(' ')), ' This includes tips and fees.');
+  return parts.length > 0 && h('p', {class: 'taken'}, h('strong', {}, parts.join(' ')), ' This includes tips and fees.');
 }

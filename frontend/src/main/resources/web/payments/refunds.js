@@ -41,7 +41,7 @@ export const receiptLink = order => (order.status === 'COMPLETED' || order.payme
 
 /** @param note a credit note, or the ledger entry of a refund */
 export const creditNoteLink = ({orderId, refundId, number}) =>
-  h('a', {href: `/receipt#${encodeURIComponent(orderId)}/${encodeURIComponent(refundId)}`, class: 'credit-note-link'}, 'Credit note', number && ` ${number}`);
+  h('a', {href: `/receipt#${encodeURIComponent(orderId)}/${encodeURIComponent(number ?? refundId)}`, class: 'credit-note-link'}, 'Credit note', number && ` ${number}`);
 
 export const creditNotesOf = (orderId, options) => get(`/v1/orders/${encodeURIComponent(orderId)}/credit-notes`, options);
 

@@ -1,10 +1,12 @@
 // The cash of the Money view: what each driver owes and has handed in, and cashing up a day.
 
+import {owedText} from '../payments/cash-owed.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
-import {button, confirmed, field, h, trying} from '../shared/dom.js';
+import {button, confirmed, field, h, notice, trying} from '../shared/dom.js';
 import {money, plural, when} from '../shared/format.js';
+import {address} from '../shared/router.js';
 import {shortDay} from './periods.js';
 import {tableRow} from './tables.js';
 
@@ -26,8 +28,11 @@ export function driversOf({money: received, ledger}, entries) {
     const booked = ledger?.drivers.find(each => each.id === id);
     const driver = {id, name: booked?.name, orders: 0, cashPence: 0, cardPence: 0, notStatedPence: 0, ...collectors.find(each => each.id === id)};
     const handedIn = withoutUndone(handIns.filter(each => each.driverId === id).map(each => -each.pence));
-    // The ledger counts the cash of an unknown driver as being in the till.
-    const {owesPence = 0, notStatedPence = 0} = !ledger || (entries && id) ? {...driver, owesPence: driver.cashPence - total(handedIn)} : booked ?? {};
+    const held = way => total(entries.filter(entry => entry.kind !== 'ADJUSTMENT').flatMap(entry => entry.amounts.payments)
+      .filter(paid => paid.driverId === id && paid.way === way).map(paid => paid.pence));
+    // The ledger counts the cash of an unknown driver, and of orders from below feature level 7, as being in the till.
+    const {owesPence = 0, notStatedPence = 0} = !ledger ? {...driver, owesPence: driver.cashPence}
+      : entries?.length > 0 && id ? {owesPence: held('CASH'), notStatedPence: held('AT_DOOR')} : booked ?? {};
     return {...driver, name: driver.name ?? 'Unknown driver', handedIn, owesPence, atMostPence: owesPence + notStatedPence};
   }).sort((one, other) => one.name.localeCompare(other.name));
 }
@@ -43,6 +48,23 @@ function withoutUndone(amounts) {
 }
 
 export const owedByDrivers = drivers => total(drivers.map(driver => Math.max(0, driver.owesPence)));
+
+/**
+ * Reminds of the cash that is owed from days which the view does not show.
+ *
+ * @param debts the items of /cash-owed, the oldest first
+ */
+export function debtsNotice(restaurantId, debts, {from, to}) {
+  const others = debts.filter(({day}) => day < from || day > to);
+  const line = driverId => {
+    const own = others.filter(debt => debt.driverId === driverId);
+    const [{name, day}] = own;
+    return h('p', {}, h('bdi', {}, name ?? 'Unknown driver'), ` still owes ${owedText(own)} from `,
+      h('a', {href: address('money', restaurantId, {from: day})}, shortDay(day)), own.length > 1 && ` and ${plural(own.length - 1, 'later day')}`, '.');
+  };
+  return others.length > 0 && h('div', {id: 'debts'}, notice('warn', [...new Set(others.map(debt => debt.driverId))].map(line),
+    h('p', {class: 'small'}, 'This reminder covers the last 31 days.')));
+}
 
 /** @param day {path, day, read(), changed(focusId)} if hand-ins can be recorded, else null */
 export const driversPanel = (drivers, day, hint) => drivers.length > 0 && h('section', {class: 'panel', id: 'hand-in'},

@@ -1,13 +1,14 @@
 // The kitchen's Money view: the takings of a day or a period, with its cash, VAT, orders and downloads. Below feature level 7 the
 // takings have no `ledger`, and below level 6 no `money`, so the view leaves out what needs them.
 
+import {cashOwedTo} from '../payments/cash-owed.js';
 import {get, withQuery} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {dishName, money, plural} from '../shared/format.js';
 import {today} from '../shared/opening.js';
 import {address, go, progress} from '../shared/router.js';
 import {failed} from '../shared/states.js';
-import {cashUpPanel, driversOf, driversPanel, owedByDrivers} from './cash.js';
+import {cashUpPanel, debtsNotice, driversOf, driversPanel, owedByDrivers} from './cash.js';
 import {dayChart, hourChart} from './chart.js';
 import {downloadsPanel} from './downloads.js';
 import {adjustmentsNotice, allEntries, entriesPanel, kindsLabel} from './entries.js';
@@ -36,7 +37,8 @@ function report(id, period, leaving) {
   const load = async focusId => {
     const turn = ++loads;
     const content = await read(path, period, leaving).then(
-      found => sections(found, orders, {id, path, period, leaving, changed: load}), problem => failed(problem, load));
+      async found => sections({...found, debts: found.takings.ledger ? await cashOwedTo(id, {signal: leaving}) : []}, orders, {id, path, period, leaving, changed: load}))
+      .catch(problem => failed(problem, load));
     if (turn === loads) {
       const focused = document.activeElement;
       const opened = [...element.querySelectorAll('details[open][id]')].map(each => each.id);
@@ -71,7 +73,7 @@ async function read(path, period, signal) {
 const panel = (title, ...content) => h('section', {class: 'panel'}, h('h2', {}, title), content);
 const sideBySide = (...panels) => h('div', {class: 'side-by-side'}, panels);
 
-function sections({takings, entries}, orders, {id, path, period, leaving, changed}) {
+function sections({takings, entries, debts}, orders, {id, path, period, leaving, changed}) {
   const {ledger} = takings;
   const drivers = driversOf(takings, entries);
   const day = entries && {path, day: period.from, read: () => read(path, period, leaving), changed};
@@ -79,7 +81,7 @@ function sections({takings, entries}, orders, {id, path, period, leaving, change
   const hours = ledger?.hours.length > 0 && hourChart(ledger.hours);
   const vat = ledger && !isEmpty && vatPanel(ledger.totals);
   return [
-    headline(takings, period, drivers), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
+    headline(takings, period, drivers), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
     day ? [sideBySide(hours, vat), sideBySide(driversPanel(drivers, day), cashUpPanel(ledger, day))]
       : [sideBySide(ledger && !isEmpty && dayChart(period, ledger.days), hours), sideBySide(vat, driversPanel(drivers, null, ledger && 'To record a hand-in, open its day.'))],
     orders,

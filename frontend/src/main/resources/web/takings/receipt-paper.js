@@ -6,7 +6,8 @@ import {METHOD_LABELS} from './methods.js';
 import {vatTable} from './tables.js';
 
 const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
-const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded directly by the restaurant', FAILED: 'Refund failed, still owed'};
+const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded directly by the restaurant', FAILED: 'Refund failed, still owed',
+  CANCELLED: 'Refund cancelled. A later note reverses this one'};
 /** With more rows than this, the print is smaller. */
 const ROWS_IN_LARGE_PRINT = 18;
 
@@ -23,19 +24,26 @@ export function receiptPaper(receipt, heading = 'h1') {
     actions());
 }
 
-/** @param back a link to the receipt */
-export function creditNotePaper(note, receipt, back) {
+/** @param back a link to the receipt, or a button that shows it */
+export function creditNotePaper(note, receipt, back, heading = 'h1') {
   document.documentElement.classList.toggle('long', note.lines.length > ROWS_IN_LARGE_PRINT);
-  return h('article', {class: 'receipt'}, h('h1', {}, 'Credit note'),
+  return h('article', {class: 'receipt'}, h(heading, {}, note.reverses ? 'Credit note reversal' : 'Credit note'),
     h('div', {class: 'head'}, sellerOf(note), h('div', {}, h('p', {}, `Credit note ${note.number}`), h('p', {}, `Issued ${fullDate(note.at)}`),
       h('p', {}, `For order ${receipt.number}, placed ${fullDate(receipt.placedAt)}`), h('p', {class: 'soft small'}, note.orderId))),
     note.reason && h('p', {class: 'typed'}, 'Reason: ', h('bdi', {}, note.reason)),
     note.lines.length > 0 && h('table', {id: 'goods'}, h('thead', {}, h('tr', {}, h('th', {}, 'Items refunded'))),
       h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, `${line.quantity} × ${dishName(line)}`))))),
     note.rates.length > 0 && vatTable(note),
-    h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence > 0 && sum('Overpayment returned, outside VAT', note.overpaidPence),
+    h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence !== 0 && sum('Overpayment returned, outside VAT', note.overpaidPence),
       sum('Total credited', note.totalPence, {class: 'total'}))),
-    h('p', {}, note.state ? `${REFUNDS[note.state] ?? 'Refund on its way'}.` : 'A correction has moved earlier refunds to other VAT rates. No money is due.'), actions(back));
+    h('p', {}, outcome(note)), actions(back));
+}
+
+function outcome({state, reverses}) {
+  if (reverses) {
+    return `This reverses credit note ${reverses}, because its refund was cancelled.`;
+  }
+  return state ? `${REFUNDS[state] ?? 'Refund on its way'}.` : 'A correction has moved earlier refunds to other VAT rates. No money is due.';
 }
 
 const actions = other => h('p', {class: 'actions'}, button('Print', () => window.print(), {class: 'main', id: 'print'}), other);

@@ -305,6 +305,7 @@ class EveryOperationTest {
     String today = BusinessDay.at(frontEnd.nowMillis()).date().toString();
     post(RESTAURANT + "/cash-ups", "{\"day\":\"" + today + "\"}", owner);
     done(frontEnd.get(RESTAURANT + "/ledger", owner));
+    done(frontEnd.get(RESTAURANT + "/cash-owed", owner));
     done(frontEnd.get(order + "/credit-notes", owner));
 
     HttpAnswer failed = post("/v1/orders", Basket.order());

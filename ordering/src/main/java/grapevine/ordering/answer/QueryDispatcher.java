@@ -191,6 +191,9 @@ record QueryDispatcher(
     if (query instanceof LedgerQuery.ListLedgerEntries asked) {
       return takings.answer(asked);
     }
+    if (query instanceof LedgerQuery.GetCashOwed asked) {
+      return takings.answer(asked);
+    }
     if (query instanceof LedgerQuery.PrepareCashUp asked) {
       return takings.answer(asked);
     }

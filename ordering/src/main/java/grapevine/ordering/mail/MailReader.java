@@ -25,6 +25,8 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.takings.CreditNote;
+import grapevine.ordering.takings.Receipt;
 import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.text.TextCleaner;
 import java.util.ArrayList;
@@ -86,7 +88,11 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
             .map(RestaurantProfile::phone)
             .filter(text -> !text.isBlank())
             .orElse(null);
-    return Optional.of(OrderStatusText.of(order, receipts.of(order), phone));
+    Receipt receipt = receipts.of(order);
+    // Most orders have no refund, and need no ledger.
+    boolean hasRefunds = order.payment() != null && !order.payment().refunds().isEmpty();
+    List<CreditNote> notes = hasRefunds ? receipts.creditNotes(found.get(), receipt) : null;
+    return Optional.of(OrderStatusText.of(order, receipt, notes, phone));
   }
 
   Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {

@@ -1,6 +1,8 @@
 package grapevine.ordering.mail;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Money;
@@ -10,6 +12,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.Receipt;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -26,6 +29,7 @@ import java.util.Locale;
  * @param expected when the food comes, or can be collected; null if that is past or not known
  * @param reason why the restaurant or an operator has ended the order; null if none was given
  * @param money what is paid, or what comes back
+ * @param creditNotes null if the order has no refund, and below feature level 7
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderStatusText(
@@ -37,13 +41,15 @@ public record OrderStatusText(
     String expected,
     String reason,
     String money,
-    Receipt receipt) {
+    Receipt receipt,
+    @JsonView(FeatureLevel.Seventh.class) List<CreditNote> creditNotes) {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("EEEE d MMMM", Locale.UK).withZone(BusinessDay.LONDON);
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm", Locale.UK).withZone(BusinessDay.LONDON);
 
-  static OrderStatusText of(Order order, Receipt receipt, String phone) {
+  static OrderStatusText of(
+      Order order, Receipt receipt, List<CreditNote> creditNotes, String phone) {
     boolean isLost = OrderStatus.namesLost(order.status());
     return new OrderStatusText(
         order.restaurantId(),
@@ -54,7 +60,8 @@ public record OrderStatusText(
         isLost || order.arrival() == null ? null : expected(order.arrival(), order.service()),
         isLost ? reason(order) : null,
         isLost ? moneyBack(order) : moneyDue(order),
-        receipt);
+        receipt,
+        creditNotes);
   }
 
   private static String expected(ArrivalEstimate arrival, FulfilmentType service) {

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -192,17 +191,6 @@ public record OrderProgress(
         announcing.after(change),
         rowsHash + row.contentHash(),
         bytes + row.body().length());
-  }
-
-  /** The order as it would be without some of its events. Only {@link #order} may use it. */
-  OrderProgress without(Predicate<Event> isDropped) {
-    List<Event> kept = events.stream().filter(isDropped.negate()).toList();
-    OrderStatus status =
-        kept.stream()
-            .map(event -> event.operation.target())
-            .reduce(placed.facts.firstStatus(), OrderStatus::join);
-    return new OrderProgress(
-        placed, kept, status, claim, reserved, paying, announcing, rowsHash, bytes);
   }
 
   private static Claim claimIn(ParsedOrderRow change) {

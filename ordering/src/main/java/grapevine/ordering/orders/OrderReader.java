@@ -12,7 +12,6 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Reads orders from one committed state: live ones from memory, and others from their rows. */
 public record OrderReader(CommittedState committed, Durability safety) {
@@ -49,12 +48,6 @@ public record OrderReader(CommittedState committed, Durability safety) {
 
     public PaymentState paying() {
       return progress.shownPaying();
-    }
-
-    /** The order as it would be without some of its events, for a report on an earlier day. */
-    public Found without(Predicate<OrderProgress.Event> isDropped) {
-      OrderProgress earlier = progress.without(isDropped);
-      return new Found(earlier.order(order.settled(), order.durability()), earlier, version);
     }
 
     public List<Dot> dots() {

@@ -112,9 +112,14 @@ public record PlaceOrder(
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis());
   }
 
+  /** True exactly for the orders that were placed at feature level 7 or above. */
+  public boolean hasStoredBreakdown() {
+    return billing != null && billing.breakdown() != null;
+  }
+
   /** The compact breakdown; null for an order below level 7 whose amounts say everything. */
   PriceBreakdown compactBreakdown() {
-    if (billing != null && billing.breakdown() != null) {
+    if (hasStoredBreakdown()) {
       return billing.breakdown();
     }
     AppliedRates rates = AppliedRates.ofOlderOrder(this);

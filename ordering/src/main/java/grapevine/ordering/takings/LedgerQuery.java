@@ -1,5 +1,6 @@
 package grapevine.ordering.takings;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
@@ -59,6 +60,35 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
   /** The fields are those of {@link CashUp}. */
   record PreparedCashUp(LedgerAmounts amounts, List<CashUp.Adjustment> adjustments)
       implements Answer {}
+
+  /**
+   * The cash that drivers have not handed in, from the last {@link GetTakings#DAYS_MAX} days. A
+   * courier gets only their own.
+   */
+  record GetCashOwed(String restaurantId, Viewer viewer, long atMillis)
+      implements LedgerQuery<FoundCashOwed> {
+    public GetCashOwed {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("viewer", viewer);
+    }
+  }
+
+  /**
+   * @param items the oldest day first
+   */
+  record FoundCashOwed(List<CashOwed> items) implements Answer {}
+
+  /** What one driver still owes from one day. The fields are as in {@link LedgerReport.Driver}. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record CashOwed(String day, String driverId, String name, long owesPence, long notStatedPence) {
+    CashOwed less(long cash, long notStated) {
+      return new CashOwed(day, driverId, name, owesPence - cash, notStatedPence - notStated);
+    }
+
+    CashOwed called(String newName) {
+      return new CashOwed(day, driverId, newName, owesPence, notStatedPence);
+    }
+  }
 
   /** An order's credit notes, for those who may see its receipt. */
   record GetCreditNotes(String orderId, Viewer viewer) implements LedgerQuery<FoundCreditNotes> {

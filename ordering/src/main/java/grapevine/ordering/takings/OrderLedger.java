@@ -39,11 +39,18 @@ import java.util.function.Predicate;
  */
 public final class OrderLedger {
   /**
-   * A refund as it was first entered, or a correction that has moved refunds to other rates.
+   * The cause of a credit note: a refund, its reversal, or a move of refunds to other rates.
    *
-   * @param number counts the order's refunds from 1
+   * @param number counts the order's credit notes from 1
+   * @param refundId null unless the cause is a refund
+   * @param reverses the number of the reversed credit note; else null
    */
-  record EnteredRefund(int number, LedgerEntry entry, SaleBalance.Credit credit) {}
+  record EnteredCredit(
+      int number,
+      LedgerEntry entry,
+      SaleBalance.Credit credit,
+      String refundId,
+      Integer reverses) {}
 
   /** Clocks can be wrong, but an event has a higher Lamport timestamp than those it has seen. */
   private static final Comparator<OrderProgress.Event> CAUSE_FIRST =
@@ -55,13 +62,13 @@ public final class OrderLedger {
   private final long orderMillis;
   private final boolean wasCompleted;
   private final List<LedgerEntry> entries = new ArrayList<>();
-  private final Map<String, EnteredRefund> refunds = new LinkedHashMap<>();
+  private final List<EnteredCredit> credits = new ArrayList<>();
+
+  /** The newest credit of each refund. */
+  private final Map<String, EnteredCredit> refunds = new TreeMap<>();
 
   /** The newest journal item of each refund, and of the disputes. */
   private final Map<String, Item> newest = new TreeMap<>();
-
-  /** The days of the corrections that the journal dates, by call id. */
-  private final Map<String, BusinessDay> correctedOn = new TreeMap<>();
 
   private final Map<Integer, Integer> correctedQuantities = new TreeMap<>();
   private Order sold;
@@ -109,26 +116,13 @@ public final class OrderLedger {
     return BusinessDay.at(orderMillis);
   }
 
-  List<EnteredRefund> refunds() {
-    return List.copyOf(refunds.values());
+  List<EnteredCredit> credits() {
+    return List.copyOf(credits);
   }
 
   boolean countsOn(BusinessDay day, OrderPayment.Refunded refund) {
-    EnteredRefund entered = refunds.get(refund.id());
+    EnteredCredit entered = refunds.get(refund.id());
     return day.equals(entered == null ? day() : BusinessDay.at(entered.entry.atMillis()));
-  }
-
-  /** The order without the corrections of later days. */
-  OrderReader.Found atEndOf(BusinessDay day) {
-    if (correctedOn.isEmpty()) {
-      return found;
-    }
-    return found.without(
-        event -> correctedOn.getOrDefault(idOf(event), day).date().isAfter(day.date()));
-  }
-
-  boolean isCorrectedOn(BusinessDay day) {
-    return correctedOn.containsValue(day);
   }
 
   LedgerQuery.Refundable refundable() {
@@ -152,7 +146,10 @@ public final class OrderLedger {
         Kind.PAYMENT,
         null,
         LedgerAmounts.paid(ReportedPaymentMethod.ONLINE, null, takenPence));
-    String driver = order.service() == FulfilmentType.DELIVERY ? order.courier() : null;
+    // Below level 7 nobody could record a hand-in, so the cash of those orders counts as handed in.
+    boolean driverOwes =
+        order.service() == FulfilmentType.DELIVERY && found.placed().hasStoredBreakdown();
+    String driver = driverOwes ? order.courier() : null;
     long collected = order.collectedPence();
     enter(
         "3",
@@ -177,7 +174,6 @@ public final class OrderLedger {
       } else if (item.kind() != MoneyJournal.Kind.CORRECTION) {
         enterRefund(place, item);
       } else if (corrections.containsKey(item.id())) {
-        correctedOn.put(item.id(), BusinessDay.at(millisOf(item)));
         correct(place, corrections.get(item.id()), item);
       }
     }
@@ -236,10 +232,7 @@ public final class OrderLedger {
       shorten.lines().forEach(it -> correctedQuantities.merge(it.line(), it.quantity(), Math::min));
       balance.correct(sold.withLeft(correctedQuantities));
       LedgerEntry entry = enter(place, Kind.CORRECTION, item, balance.amounts().minus(before));
-      balance
-          .creditMovedRefunds()
-          .ifPresent(
-              it -> refunds.put(entry.id(), new EnteredRefund(refunds.size() + 1, entry, it)));
+      creditMovedRefunds(entry);
     } else if (item == null && isOverruled(event)) {
       // Some member may have listed this cancellation, so it stays and is reversed.
       LedgerAmounts left = cancelled == null ? before : cancelled;
@@ -274,19 +267,33 @@ public final class OrderLedger {
       return;
     }
     LedgerAmounts before = balance.amounts();
-    EnteredRefund earlier = refunds.get(item.id());
-    if (lastPence > 0) {
-      balance.undo(earlier.credit);
+    EnteredCredit earlier = refunds.get(item.id());
+    SaleBalance.Credit undone = lastPence == 0 ? null : balance.undo(earlier.credit);
+    SaleBalance.Credit made =
+        item.pence() == 0
+            ? null
+            : balance.refund(item.pence(), item.lines(), item.isAutomaticRefund());
+    Kind kind = made == null ? Kind.REFUND_CANCELLED : Kind.REFUND;
+    LedgerEntry entry = enter(place, kind, item, balance.amounts().minus(before).plus(paid));
+    if (undone != null) {
+      credit(entry, undone, null, earlier.number);
     }
-    if (item.pence() == 0) {
-      enter(place, Kind.REFUND_CANCELLED, item, balance.amounts().minus(before).plus(paid));
-      return;
+    if (made != null) {
+      refunds.put(item.id(), credit(entry, made, item.id(), null));
     }
-    SaleBalance.Credit credit =
-        balance.refund(item.pence(), item.lines(), item.isAutomaticRefund());
-    LedgerEntry entry = enter(place, Kind.REFUND, item, balance.amounts().minus(before).plus(paid));
-    int number = earlier == null ? refunds.size() + 1 : earlier.number;
-    refunds.put(item.id(), new EnteredRefund(number, entry, credit));
+    creditMovedRefunds(entry);
+  }
+
+  private void creditMovedRefunds(LedgerEntry cause) {
+    balance.creditMovedRefunds().ifPresent(moved -> credit(cause, moved, null, null));
+  }
+
+  private EnteredCredit credit(
+      LedgerEntry cause, SaleBalance.Credit credit, String refundId, Integer reverses) {
+    EnteredCredit entered =
+        new EnteredCredit(credits.size() + 1, cause, credit, refundId, reverses);
+    credits.add(entered);
+    return entered;
   }
 
   /** A refund by hand is taken to go back the way that the money came at the door. */

@@ -6,10 +6,12 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderQueryHandler;
+import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the data for an order's receipt from one committed state. */
@@ -59,6 +61,12 @@ public record ReceiptReader(
             .orElseThrow();
     Vat vat = Optional.ofNullable(placed.billing()).map(OrderBillingTerms::vat).orElse(Vat.NONE);
     return Receipt.of(order, seller(order, vat));
+  }
+
+  /** For a caller who has checked who may see the receipt. */
+  public List<CreditNote> creditNotes(OrderReader.Found found, Receipt receipt)
+      throws CommittedState.Outdated {
+    return CreditNote.of(OrderLedger.read(found, committed), receipt);
   }
 
   /** An order without VAT has kept no address, so it gets today's. */

@@ -125,12 +125,23 @@ final class SaleBalance {
     return hasMoved ? Optional.of(refund(0, List.of(), true)) : Optional.empty();
   }
 
-  void undo(Credit refund) {
+  /**
+   * Returns the opposite of the refund. Its tax can differ by the rounding of later refunds,
+   * because tax is always that of what is left.
+   */
+  Credit undo(Credit refund) {
+    LedgerAmounts before = uncredited.amounts();
     left = left.plus(refund.sold);
     uncredited = uncredited.plus(refund.credited);
     keptPence += refund.pence;
     refund.lines.forEach(line -> quantities[line.line()] += line.quantity());
     fit();
+    return new Credit(
+        -refund.pence,
+        refund.lines,
+        SaleParts.NONE.minus(refund.sold),
+        SaleParts.NONE.minus(refund.credited),
+        before.minus(uncredited.amounts()));
   }
 
   private void fit() {

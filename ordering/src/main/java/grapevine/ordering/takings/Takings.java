@@ -18,8 +18,8 @@ import java.util.TreeMap;
 
 /**
  * A restaurant's sales over a period. The sales figures include only completed orders, except for
- * {@code money} and {@code ledger}. A correction counts on its own day, where it can make a figure
- * negative.
+ * {@code money} and {@code ledger}. They count an order as it is now, on the order's day, so they
+ * are never negative.
  *
  * @param serviceFeePence null, and then not written, below feature level 6
  * @param open orders that are not finished yet
@@ -85,13 +85,13 @@ public record Takings(
       long quantity,
       long totalPence) {
     /** The texts are shared, because the takings of many days are remembered. */
-    private static Dish of(QuotedLine line, int sign) {
+    private static Dish of(QuotedLine line) {
       return new Dish(
           line.itemId().intern(),
           line.name().intern(),
           line.heading(),
-          (long) sign * line.quantity(),
-          sign * line.linePence());
+          line.quantity(),
+          line.linePence());
     }
 
     private String key() {
@@ -164,10 +164,7 @@ public record Takings(
       money.addRefunds(order.found().order(), refund -> order.countsOn(day, refund));
       if (order.day().equals(day)) {
         money.addPayments(order.found().order());
-        count(order.atEndOf(day), 1);
-      } else if (order.isCorrectedOn(day)) {
-        count(order.atEndOf(day), 1);
-        count(order.atEndOf(day.plus(-1)), -1);
+        count(order.found());
       }
     }
 
@@ -196,22 +193,22 @@ public record Takings(
           pence == null || serviceFeePence == null ? null : Long.valueOf(serviceFeePence + pence);
     }
 
-    private void count(OrderReader.Found found, int sign) {
+    private void count(OrderReader.Found found) {
       OrderStatus status = found.exactStatus();
       if (status != OrderStatus.COMPLETED) {
-        lost += status.isFinal() ? sign : 0;
-        open += status.isFinal() ? 0 : sign;
+        lost += status.isFinal() ? 1 : 0;
+        open += status.isFinal() ? 0 : 1;
         return;
       }
       Order order = found.order();
-      tipPence += sign * order.tipPence();
-      deliveryFeePence += sign * order.deliveryFeePence();
-      addServiceFees(sign * order.serviceFeePence());
-      discountPence += sign * order.discountPence();
-      count(order.service(), sign, sign * order.totalPence());
+      tipPence += order.tipPence();
+      deliveryFeePence += order.deliveryFeePence();
+      addServiceFees(order.serviceFeePence());
+      discountPence += order.discountPence();
+      count(order.service(), 1, order.totalPence());
       order.lines().stream()
           .filter(line -> line.quantity() > 0)
-          .forEach(line -> count(Dish.of(line, sign)));
+          .forEach(line -> count(Dish.of(line)));
     }
 
     private void count(Dish sold) {
@@ -228,9 +225,7 @@ public record Takings(
       List<FulfilmentTotal> byService = new ArrayList<>();
       services.forEach(
           (service, sum) -> byService.add(new FulfilmentTotal(service, (int) sum[0], sum[1])));
-      byService.removeIf(total -> total.orders == 0 && total.totalPence == 0);
       List<Dish> sold = new ArrayList<>(dishes.values());
-      sold.removeIf(dish -> dish.quantity == 0 && dish.totalPence == 0);
       sold.sort(MOST_SOLD);
       return new Takings(
           byService.stream().mapToInt(FulfilmentTotal::orders).sum(),

@@ -5,6 +5,7 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CursorCodec;
@@ -81,6 +82,25 @@ public record TakingsReader(
     return new LedgerQuery.PreparedCashUp(
         ofDay(prepare.restaurantId(), day, prepare.atMillis()).ledger().totals(),
         adjustments(prepare.restaurantId(), prepare.atMillis()).arriving(day));
+  }
+
+  public Answer answer(LedgerQuery.GetCashOwed get) throws CommittedState.Outdated {
+    boolean seesAll = facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId());
+    if (!seesAll && !get.viewer().is(Role.COURIER)) {
+      return Permission.MANAGE.refusal();
+    }
+    DriverDebts debts = new DriverDebts();
+    for (int back = GetTakings.DAYS_MAX - 1; back >= 0; back--) {
+      BusinessDay day = BusinessDay.at(get.atMillis()).plus(-back);
+      debts.add(day, ofDay(get.restaurantId(), day, get.atMillis()));
+    }
+    List<LedgerQuery.CashOwed> shown = new ArrayList<>();
+    for (LedgerQuery.CashOwed debt : debts.open()) {
+      if (seesAll || debt.driverId().equals(get.viewer().accountId())) {
+        shown.add(debt.called(nameOf(debt.driverId())));
+      }
+    }
+    return new LedgerQuery.FoundCashOwed(shown);
   }
 
   private LateAdjustments adjustments(String restaurantId, long nowMillis) {

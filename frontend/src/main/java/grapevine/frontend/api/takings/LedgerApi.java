@@ -27,6 +27,7 @@ import grapevine.ordering.takings.RefundableLine;
 import grapevine.ordering.takings.Takings;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The ledger's endpoints: entries, credit notes, cash that drivers hand in, and cashing up. */
@@ -35,6 +36,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     router
         .bind("listLedgerEntries", this::entries, "from", "to", "limit", "cursor")
         .bind("listCreditNotes", calls.endpoint(LedgerApi::creditNotes))
+        .bind("listCashOwed", calls.endpoint(LedgerApi::cashOwed))
         .bind("handInCash", calls.write(this::handIn))
         .bind("cashUpDay", calls.write(this::cashUp));
   }
@@ -109,6 +111,15 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
                             found.refundable().pence(),
                             found.refundable().overpaidPence(),
                             found.refundable().lines())));
+  }
+
+  private static CompletableFuture<Reply> cashOwed(ApiCallContext call) {
+    String restaurantId = PathIds.restaurant(call.request());
+    CallerPermissions.requireAccount(call);
+    LedgerQuery.GetCashOwed query =
+        new LedgerQuery.GetCashOwed(restaurantId, call.viewer(), call.nowMillis());
+    return call.whenOn(FeatureLevel.SEVENTH)
+        .thenCompose(ready -> call.show(query, found -> Map.of("items", found.items())));
   }
 
   private CompletableFuture<Reply> handIn(ApiCallContext call) {

@@ -22,6 +22,7 @@ import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -90,6 +91,21 @@ class MailApiTest extends MailFixture {
     takeaway.place(guest(ANN));
 
     assertThat(next().text()).contains(restaurantName(), "Leek pie").doesNotContain("No leeks");
+  }
+
+  @Test
+  void the_link_shows_the_credit_notes_from_level_7_on() {
+    String order = takeaway.place(guest(ANN));
+    String secret = secretIn(next(), "order");
+    frontEnd.cluster().move(order, OrderStatus.COMPLETED);
+    String path = "/v1/orders/" + order;
+    done(takeaway.owner().post(path + "/refunds", "{'pence':300,'reason':'Cold'}"));
+
+    assertThat(done(look(secret)).path("creditNotes"))
+        .hasSize(1)
+        .isEqualTo(done(takeaway.owner().get(path + "/credit-notes")).path("items"));
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+    assertThat(done(look(secret)).has("creditNotes")).isFalse();
   }
 
   @Test

@@ -174,13 +174,16 @@ class LedgerApiTest {
 
     assertThat(entries(FRIDAY)).containsExactly("CORRECTION -1200 -200 -1200", "REFUND 0 0 1200");
     assertThat(rates(creditNotes(id).at("/items/0"))).containsExactly("20 1200 1000 200");
-    assertThat(takings(MONDAY).path("totalPence").asLong()).isEqualTo(2400);
-    assertThat(rows(takings(FRIDAY).path("dishes"), "quantity")).containsExactly("-1");
+    // The figures of completed orders keep their released meaning, and are never negative.
+    assertThat(takings(MONDAY).path("totalPence").asLong()).isEqualTo(1200);
+    assertThat(takings(FRIDAY).path("totalPence").asLong()).isZero();
+    assertThat(takings(FRIDAY).path("dishes")).isEmpty();
 
     goTo("2027-01-16");
     done(operator().post("/v1/orders/" + id + "/cancel", "{'reason':'Wrong'}"));
     assertThat(days(WEEK)).containsExactly(MONDAY + " 2400", FRIDAY + " -1200", "2027-01-16 -1200");
-    assertThat(takings(MONDAY).path("orders").asInt()).isOne();
+    assertThat(takings(MONDAY).path("orders").asInt()).isZero();
+    assertThat(takings("2027-01-16").path("orders").asInt()).isZero();
     assertThat(takings(WEEK).path("orders").asInt()).isZero();
     assertThat(takings(WEEK).path("lost").asInt()).isOne();
     assertThat(takings(WEEK).path("dishes")).isEmpty();
@@ -259,6 +262,29 @@ class LedgerApiTest {
   }
 
   @Test
+  void the_credit_note_of_a_cancelled_refund_stays_and_another_reverses_it() {
+    String id = payments.held(Person.guest(frontEnd));
+    frontEnd.cluster().move(id, OrderStatus.READY);
+    payments.run();
+    String refund =
+        done(operator().post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'Cold'}"))
+            .at("/payment/refunds/0/id")
+            .asText();
+    payments.run();
+
+    goTo(TUESDAY);
+    payments
+        .provider()
+        .endRefund(payments.statement(id).checkoutId(), refund, Refund.State.CANCELLED);
+    payments.ask(id);
+
+    JsonNode notes = done(operator().get("/v1/orders/" + id + "/credit-notes")).path("items");
+    assertThat(rows(notes, "day", "state", "totalPence"))
+        .containsExactly(MONDAY + " CANCELLED 500", TUESDAY + " - -500");
+    assertThat(notes.at("/1/reverses")).isEqualTo(notes.at("/0/number"));
+  }
+
+  @Test
   void a_charged_order_that_is_never_delivered_leaves_no_sale_and_no_money() {
     String id = payments.held(Person.guest(frontEnd));
     frontEnd.cluster().move(id, OrderStatus.READY);
@@ -315,6 +341,52 @@ class LedgerApiTest {
       assertThat(post("/hand-ins", "{'driverId':" + wrong + "}").refusal())
           .isEqualTo("400 FIELD_INVALID");
     }
+  }
+
+  @Test
+  void cash_stays_owed_on_later_days_and_a_hand_in_settles_its_own_day_and_then_the_oldest() {
+    deliver("cat");
+    done(post("/cash-ups", "{'day':'" + MONDAY + "'}"));
+    goTo(TUESDAY);
+    deliver("cat");
+    deliver("dan");
+    goTo(FRIDAY);
+    deliver("cat");
+    done(post("/hand-ins", "{'driverId':'cat','pence':2620}"));
+
+    assertThat(owed(owner()))
+        .containsExactly(MONDAY + " cat 2420", TUESDAY + " cat 2520", TUESDAY + " dan 2520");
+    assertThat(owed(courier("dan"))).containsExactly(TUESDAY + " dan 2520");
+    assertThat(owed(courier("eve"))).isEmpty();
+
+    done(post("/hand-ins", "{'driverId':'dan','pence':2520,'day':'" + TUESDAY + "'}"));
+    done(post("/hand-ins", "{'driverId':'cat','pence':2520}"));
+    assertThat(owed(owner())).containsExactly(TUESDAY + " cat 2420");
+    assertThat(owed(courier("dan"))).isEmpty();
+  }
+
+  @Test
+  void cash_that_was_handed_in_too_much_hides_no_later_debt_and_can_be_taken_back() {
+    deliver("cat");
+    done(post("/hand-ins", "{'driverId':'cat','pence':3520}"));
+    goTo(TUESDAY);
+    deliver("cat");
+    assertThat(owed(owner())).containsExactly(TUESDAY + " cat 2520");
+
+    goTo(FRIDAY);
+    done(post("/hand-ins", "{'driverId':'cat','pence':-1000}"));
+    assertThat(owed(owner())).containsExactly(TUESDAY + " cat 2520");
+  }
+
+  @Test
+  void nobody_owes_cash_for_an_order_from_before_hand_ins_could_be_recorded() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+    deliver("cat");
+    frontEnd.cluster().hasLevel(FeatureLevel.SEVENTH);
+
+    assertThat(drivers(MONDAY)).isEmpty();
+    assertThat(owed(owner())).isEmpty();
+    assertThat(rows(takings(MONDAY).at("/money/drivers"), "cashPence")).containsExactly("2520");
   }
 
   @Test
@@ -389,6 +461,20 @@ class LedgerApiTest {
 
   private Person operator() {
     return Person.account(frontEnd, "boss", Role.OPERATOR);
+  }
+
+  private Person courier(String name) {
+    return Person.account(frontEnd, name, Role.COURIER);
+  }
+
+  private void deliver(String driver) {
+    String id = ready(twoPies().put("service", "DELIVERY"));
+    courier(driver).work(id, "claim", "pick-up", "deliver");
+  }
+
+  private List<String> owed(Person viewer) {
+    JsonNode owed = done(viewer.get("/v1/restaurants/" + shop.id() + "/cash-owed"));
+    return rows(owed.path("items"), "day", "name", "owesPence");
   }
 
   private ObjectNode twoPies() {

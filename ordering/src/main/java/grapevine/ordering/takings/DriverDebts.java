@@ -1,0 +1,74 @@
+package grapevine.ordering.takings;
+
+import grapevine.ordering.BusinessDay;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.ListIterator;
+import java.util.Map;
+
+/**
+ * Follows the drivers' cash from day to day. A hand-in settles its own day first, and then the
+ * driver's oldest debts. It settles no later day, because it may be for a day that was not read.
+ * Not thread-safe.
+ */
+final class DriverDebts {
+  private final List<LedgerQuery.CashOwed> debts = new ArrayList<>();
+
+  /** What each driver has handed in beyond all known debts. */
+  private final Map<String, Long> surplus = new HashMap<>();
+
+  /**
+   * Add the oldest day first.
+   *
+   * @param takings of this day alone, without adjustments
+   */
+  void add(BusinessDay day, Takings takings) {
+    for (LedgerReport.Driver driver : takings.ledger().drivers()) {
+      String id = driver.id();
+      if (driver.owesPence() < 0) {
+        surplus.merge(id, settle(id, -driver.owesPence()), Long::sum);
+        continue;
+      }
+      // A driver can owe more than the day's cash only if an earlier hand-in was taken back.
+      long takenBack = Math.max(0, driver.owesPence() - collectedBy(id, takings));
+      long ofSurplus = Math.min(takenBack, surplus.getOrDefault(id, 0L));
+      surplus.merge(id, -ofSurplus, Long::sum);
+      debts.add(
+          new LedgerQuery.CashOwed(
+              day.date().toString(),
+              id,
+              null,
+              driver.owesPence() - ofSurplus,
+              driver.notStatedPence()));
+    }
+  }
+
+  /** The oldest first, without names. */
+  List<LedgerQuery.CashOwed> open() {
+    return debts.stream().filter(debt -> debt.owesPence() + debt.notStatedPence() > 0).toList();
+  }
+
+  /** Returns what is left of the amount. Known cash is settled before money of unstated method. */
+  private long settle(String driverId, long pence) {
+    long left = pence;
+    for (boolean isCash : List.of(true, false)) {
+      for (ListIterator<LedgerQuery.CashOwed> each = debts.listIterator(); each.hasNext(); ) {
+        LedgerQuery.CashOwed debt = each.next();
+        if (debt.driverId().equals(driverId)) {
+          long paid = Math.min(left, isCash ? debt.owesPence() : debt.notStatedPence());
+          each.set(isCash ? debt.less(paid, 0) : debt.less(0, paid));
+          left -= paid;
+        }
+      }
+    }
+    return left;
+  }
+
+  private static long collectedBy(String driverId, Takings takings) {
+    return takings.money().drivers().stream()
+        .filter(driver -> driverId.equals(driver.id()))
+        .mapToLong(MoneyReceivedReport.Driver::cashPence)
+        .sum();
+  }
+}

@@ -13,6 +13,7 @@ import grapevine.frontend.http.AdmissionControl;
 import grapevine.frontend.http.ApiServer;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.metrics.FrontEndMetrics;
+import grapevine.frontend.password.Argon2id;
 import grapevine.frontend.watch.LiveStreams;
 import grapevine.protocol.FrontEndSettings;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Starts and stops all components of one front end. The front end binds the port first and stops
@@ -88,12 +90,21 @@ public final class FrontEndProcess {
       ClusterKey key,
       Scheduler scheduler)
       throws Exception {
-    return start(identity, access, settings, cluster, key, scheduler, ApiServer::executor);
+    return start(
+        identity,
+        access,
+        settings,
+        cluster,
+        key,
+        scheduler,
+        ApiServer::executor,
+        Argon2id::fastest);
   }
 
   /**
    * @param replies says where a request goes on when the cluster has replied. The server's threads
    *     are fastest, but a test cannot step them
+   * @param argon2id gives the function that hashes passwords
    */
   public static FrontEndProcess start(
       Identity identity,
@@ -102,22 +113,24 @@ public final class FrontEndProcess {
       ReplicaLinks cluster,
       ClusterKey key,
       Scheduler scheduler,
-      Function<ApiServer, Executor> replies)
+      Function<ApiServer, Executor> replies,
+      Supplier<Argon2id> argon2id)
       throws Exception {
     FrontEndProcess process =
         new FrontEndProcess(identity, access, settings, cluster, key, scheduler, replies);
-    process.run();
+    process.run(argon2id);
     return process;
   }
 
-  private void run() throws Exception {
+  private void run(Supplier<Argon2id> argon2id) throws Exception {
     loop.observe(streams);
     loop.start();
     AdmissionControl admission = new AdmissionControl(scheduler.clock());
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
-        PublicApi.router(loop, metrics, requests, admission, streams, feed, photos, key, access),
+        PublicApi.router(
+            loop, metrics, requests, admission, streams, feed, photos, key, access, argon2id),
         admission,
         loop::isFrontEnd,
         scheduler.clock());

@@ -54,12 +54,14 @@ import grapevine.frontend.http.OpenApiRoute;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.http.Router;
 import grapevine.frontend.metrics.FrontEndMetrics;
+import grapevine.frontend.password.Argon2id;
 import grapevine.frontend.watch.LiveStreams;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Builds the router with all paths of API v1. */
 final class PublicApi {
@@ -83,7 +85,8 @@ final class PublicApi {
       LiveViewFeed feed,
       PhotoStore photos,
       ClusterKey key,
-      AccessSettings access) {
+      AccessSettings access,
+      Supplier<Argon2id> argon2id) {
     LongSupplier nowMillis = loop.clock()::millis;
     SessionSigner signer = new SessionSigner(key);
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
@@ -99,7 +102,7 @@ final class PublicApi {
             streams.orders(),
             access.isPlayground());
     OperatorPermissions operators = new OperatorPermissions(key);
-    Router router = new Router(requests, OpenApiRoute.readAll());
+    Router router = new Router(requests, OpenApiRoute.ALL);
     OpenDataQueries openData = new OpenDataQueries(loop.clock());
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);
@@ -110,7 +113,8 @@ final class PublicApi {
     deliveries.addTo(router);
     MessageRoutes.addTo(router, calls);
     MailTokensAndHashes mailKeys = new MailTokensAndHashes(key);
-    PasswordCheck passwords = AccountRoutes.addTo(router, calls, operators, mailKeys, signer);
+    PasswordCheck passwords =
+        AccountRoutes.addTo(router, calls, operators, mailKeys, signer, argon2id);
     MailRoutes.addTo(router, calls, operators, passwords, mailKeys);
     new ErasureApi(calls, operators, passwords).addTo(router);
     new PersonalDataApi(calls, operators).addTo(router);

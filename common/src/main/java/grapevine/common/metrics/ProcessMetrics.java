@@ -16,6 +16,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -49,6 +51,7 @@ public final class ProcessMetrics implements AutoCloseable {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final List<Runnable> postponed = new ArrayList<>();
   private JvmGcMetrics collections;
 
   public ProcessMetrics() {
@@ -119,11 +122,18 @@ public final class ProcessMetrics implements AutoCloseable {
     counted("grapevine.link.bytes", bytes, links::bytesReceived, "direction", "received");
   }
 
+  /** Postpones the registration of meters until the next scrape, so that the start is quicker. */
+  public synchronized void beforeScrape(Runnable registration) {
+    postponed.add(registration);
+  }
+
   /** All metrics, in Prometheus's text format. */
   public synchronized byte[] scrape() {
     if (collections == null) {
       addJvm();
     }
+    postponed.forEach(Runnable::run);
+    postponed.clear();
     return registry.scrape(CONTENT_TYPE).getBytes(StandardCharsets.UTF_8);
   }
 

@@ -18,11 +18,14 @@ public record OpenApiRoute(String method, String path) {
   private static final String ID = "      operationId: ";
   private static final String SHARED_ID = "x-operationId: {";
 
+  /** All routes by their operationId. */
+  public static final Map<String, OpenApiRoute> ALL = Map.copyOf(readAll());
+
   /**
-   * Returns all routes by their operationId. This scans the lines of the contract, because parsing
-   * it as YAML would delay the start. ContractTest checks that both give the same result.
+   * Scans the lines of the contract, because parsing it as YAML would delay the start. ContractTest
+   * checks that both give the same result.
    */
-  public static Map<String, OpenApiRoute> readAll() {
+  private static Map<String, OpenApiRoute> readAll() {
     try (InputStream yaml = OpenApiRoute.class.getResourceAsStream("/openapi.yaml")) {
       return read(new BufferedReader(new InputStreamReader(yaml, StandardCharsets.UTF_8)));
     } catch (IOException e) {

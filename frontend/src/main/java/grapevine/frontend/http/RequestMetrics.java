@@ -36,37 +36,49 @@ public final class RequestMetrics {
     return unmatched;
   }
 
+  /** The meters that every route has, even before its first request. */
+  private record Meters(Timer time, Counter succeeded) {}
+
   /** The meters of one method of one path. */
   final class Route {
     private final String pattern;
     private final String method;
-    private final Timer time;
-    private final Counter succeeded;
+    private volatile Meters meters;
     // Created on first use, because most problems never happen on most routes.
     private final ConcurrentHashMap<ProblemCode, Counter> problems = new ConcurrentHashMap<>();
 
     private Route(String pattern, String method) {
       this.pattern = pattern;
       this.method = method;
-      this.succeeded = counter("2xx", NONE);
-      this.time =
-          metrics.timer(
-              "grapevine.http.request",
-              "from the headers of a request until its answer is made",
-              "route",
-              pattern,
-              "method",
-              method);
+      metrics.beforeScrape(this::meters);
+    }
+
+    /** Threads that race here get the same meters, because the registry knows them by name. */
+    private Meters meters() {
+      Meters known = meters;
+      if (known == null) {
+        Timer time =
+            metrics.timer(
+                "grapevine.http.request",
+                "from the headers of a request until its answer is made",
+                "route",
+                pattern,
+                "method",
+                method);
+        known = new Meters(time, counter("2xx", NONE));
+        meters = known;
+      }
+      return known;
     }
 
     void answered(Reply reply, long tookNanos) {
       count(reply);
-      time.record(tookNanos, TimeUnit.NANOSECONDS);
+      meters().time.record(tookNanos, TimeUnit.NANOSECONDS);
     }
 
     void count(Reply reply) {
       Optional<ProblemCode> problem = reply.problem();
-      (problem.isEmpty() ? succeeded : counter(problem.get())).increment();
+      (problem.isEmpty() ? meters().succeeded : counter(problem.get())).increment();
     }
 
     private Counter counter(ProblemCode code) {

@@ -42,7 +42,8 @@ public final class Router {
       boolean isOpen,
       RequestMetrics.Route meters) {}
 
-  private record Route(List<String> segments, Map<String, MethodHandler> methods, boolean isOpen) {}
+  private record Route(
+      String path, List<String> segments, Map<String, MethodHandler> methods, boolean isOpen) {}
 
   /**
    * @param bodyBytesMax 0 if the request has no body
@@ -143,14 +144,16 @@ public final class Router {
     unbound.remove(operationId);
     MethodHandler served =
         new MethodHandler(endpoint, requests.route(declared), isStream, bodyBytesMax);
-    List<String> segments = List.of(declared.path().substring(1).split("/", -1));
     for (Route route : routes) {
-      if (route.segments.equals(segments)) {
+      if (route.path.equals(declared.path())) {
         route.methods.put(declared.method(), served);
         return this;
       }
     }
-    routes.add(new Route(segments, new TreeMap<>(Map.of(declared.method(), served)), isOpen));
+    List<String> segments = List.of(declared.path().substring(1).split("/", -1));
+    routes.add(
+        new Route(
+            declared.path(), segments, new TreeMap<>(Map.of(declared.method(), served)), isOpen));
     return this;
   }
 

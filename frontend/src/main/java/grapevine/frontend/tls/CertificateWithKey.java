@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.PBEParameterSpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,7 +121,15 @@ record CertificateWithKey(PrivateKey key, List<X509Certificate> chain, Path keyF
   KeyStore toKeyStore(String password) throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    store.setKeyEntry("front end", key, password.toCharArray(), chain.toArray(new Certificate[0]));
+    // The store never leaves memory, so the usual 10,000 rounds would only slow each use of the
+    // key.
+    PBEParameterSpec oneRound =
+        new PBEParameterSpec(new byte[16], 1, new IvParameterSpec(new byte[16]));
+    store.setEntry(
+        "front end",
+        new KeyStore.PrivateKeyEntry(key, chain.toArray(new Certificate[0])),
+        new KeyStore.PasswordProtection(
+            password.toCharArray(), "PBEWithHmacSHA256AndAES_256", oneRound));
     return store;
   }
 

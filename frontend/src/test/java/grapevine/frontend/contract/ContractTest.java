@@ -93,7 +93,7 @@ class ContractTest {
   /** This also fails if an operation has no operationId, or two have the same. */
   @Test
   void the_front_end_reads_the_same_routes_as_a_yaml_parser() {
-    assertThat(OpenApiRoute.readAll().values())
+    assertThat(OpenApiRoute.ALL.values())
         .map(route -> route.method() + " " + route.path())
         .containsExactlyInAnyOrderElementsOf(
             Contract.shipped().operations().stream().map(Operation::toString).toList());

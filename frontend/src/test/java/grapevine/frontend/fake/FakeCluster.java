@@ -93,6 +93,10 @@ public final class FakeCluster implements ReplicaLinks {
           OrderTransition.COURIER_PICKS_UP,
           OrderTransition.COURIER_DELIVERS);
 
+  /** One for all tests, because each client keeps its thread until it is collected. */
+  private static final ReplicaHttpClient HTTP =
+      new ReplicaHttpClient(ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
+
   private final SharedState state = new SharedState();
   private final LongSupplier nowMillis;
   private final Map<String, FakeReplica> replicas = new TreeMap<>();
@@ -138,8 +142,7 @@ public final class FakeCluster implements ReplicaLinks {
 
   @Override
   public ReplicaHttpClient newPort() {
-    return new ReplicaHttpClient(
-        ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
+    return HTTP;
   }
 
   @Override

@@ -8,6 +8,7 @@ import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.contract.ContractInterceptor;
 import grapevine.frontend.contract.Coverage;
 import grapevine.frontend.http.AccessSettings;
+import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import okhttp3.ConnectionSpec;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -57,6 +59,11 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
 
   private static final List<String> REPLICAS = List.of("rm1", "rm2", "rm3");
 
+  /** Hashes at the lowest cost. PasswordHasherTest and the end-to-end tests pay the real one. */
+  private static final Argon2id QUICK_ARGON2ID =
+      (password, salt, cost) ->
+          Argon2id.IN_JAVA.hash(password, salt, new Argon2id.Cost(8, 1, 1, cost.hashBytes()));
+
   private final Coverage coverage = new Coverage();
   private final OkHttpClient unchecked;
   private final OkHttpClient http;
@@ -68,11 +75,14 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
 
   /** Speaks plain HTTP. */
   public RunningFrontEnd() {
-    this(new OkHttpClient.Builder(), () -> AccessSettings.PLAIN);
+    this(AccessSettings.PLAIN);
   }
 
   public RunningFrontEnd(AccessSettings access) {
-    this(new OkHttpClient.Builder(), () -> access);
+    // A client that can encrypt would first index all the authorities that the machine trusts.
+    this(
+        new OkHttpClient.Builder().connectionSpecs(List.of(ConnectionSpec.CLEARTEXT)),
+        () -> access);
   }
 
   /**
@@ -111,7 +121,8 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
             cluster,
             KEY,
             scheduler,
-            server -> scheduler.executor("replies"));
+            server -> scheduler.executor("replies"),
+            () -> QUICK_ARGON2ID);
     time.step(VirtualTime::runDue);
   }
 

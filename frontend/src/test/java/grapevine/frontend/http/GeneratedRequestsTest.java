@@ -31,7 +31,7 @@ class GeneratedRequestsTest {
   void start() throws Exception {
     server.bind();
     Router router =
-        new Router(metrics, OpenApiRoute.readAll())
+        new Router(metrics, OpenApiRoute.ALL)
             .bind("getRestaurant", GeneratedRequestsTest::search, "limit", "q", "openNow")
             .bind("createQuote", request -> answered(Map.of("bytes", request.body().length)));
     server.start(

@@ -36,7 +36,7 @@ class HttpsAndRateLimitFilterTest {
     server.addConnector(connector);
     RequestMetrics requests = new RequestMetrics(new ProcessMetrics());
     Router router =
-        new Router(requests, OpenApiRoute.readAll())
+        new Router(requests, OpenApiRoute.ALL)
             .bind("getPrivacy", HttpsAndRateLimitFilterTest::tellCaller)
             .bind("createQuote", HttpsAndRateLimitFilterTest::tellCaller)
             .bind("receiveStripeEvent", HttpsAndRateLimitFilterTest::tellCaller)

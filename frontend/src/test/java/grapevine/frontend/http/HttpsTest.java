@@ -53,7 +53,7 @@ class HttpsTest {
     server = new ApiServer("127.0.0.1", 0, access, requests);
     server.bind();
     Router router =
-        new Router(requests, OpenApiRoute.readAll())
+        new Router(requests, OpenApiRoute.ALL)
             .bind(
                 "getPrivacy",
                 request ->

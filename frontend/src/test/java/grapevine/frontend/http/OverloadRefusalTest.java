@@ -35,7 +35,7 @@ class OverloadRefusalTest {
     connector.setHost("127.0.0.1");
     server.addConnector(connector);
     Router router =
-        new Router(new RequestMetrics(new ProcessMetrics()), OpenApiRoute.readAll())
+        new Router(new RequestMetrics(new ProcessMetrics()), OpenApiRoute.ALL)
             .bind(
                 "placeOrder",
                 request -> {

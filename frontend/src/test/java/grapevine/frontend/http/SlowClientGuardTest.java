@@ -33,7 +33,7 @@ class SlowClientGuardTest {
   void start() throws Exception {
     connector.setHost("127.0.0.1");
     server.addConnector(connector);
-    Router router = new Router(new RequestMetrics(new ProcessMetrics()), OpenApiRoute.readAll());
+    Router router = new Router(new RequestMetrics(new ProcessMetrics()), OpenApiRoute.ALL);
     router.bind(
         "getHomePage", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())));
     router.bindUpload(

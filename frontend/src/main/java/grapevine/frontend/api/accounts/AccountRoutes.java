@@ -6,6 +6,7 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.mail.MailTokensAndHashes;
+import java.util.function.Supplier;
 
 /** Registers the routes for names, accounts, sessions, owners, staff and one-time links. */
 public final class AccountRoutes {
@@ -17,8 +18,9 @@ public final class AccountRoutes {
       ClusterEndpointWrapper calls,
       OperatorPermissions operators,
       MailTokensAndHashes keys,
-      SessionSigner signer) {
-    PasswordHasher passwords = new PasswordHasher(Argon2id::fastest, calls.clock());
+      SessionSigner signer,
+      Supplier<Argon2id> argon2id) {
+    PasswordHasher passwords = new PasswordHasher(argon2id, calls.clock());
     new NameApi(calls).addTo(router);
     new AccountApi(calls, operators, passwords).addTo(router);
     FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);

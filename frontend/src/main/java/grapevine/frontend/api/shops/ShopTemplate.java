@@ -21,11 +21,11 @@ final class ShopTemplate {
   private static final int BYTES_MAX = 24 << 20;
 
   private static final List<String> MODULES = JavaScriptImports.of("customer.js");
+  private static final Template PAGE = compile("index");
+  private static final Template MISSING = compile("shops/missing");
 
-  private final Template page = compile("index");
-  private final Template missing = compile("shops/missing");
   private final WebFile plain =
-      WebFile.html(page.execute(new Model(ShopManifestApi.Links.PLAIN, null, null, null)));
+      WebFile.html(PAGE.execute(new Model(ShopManifestApi.Links.PLAIN, null, null, null)));
   private final Cache<String, Made> made = Caches.ofWeight(BYTES_MAX, it -> 3 * it.file.length());
 
   /**
@@ -59,14 +59,14 @@ final class ShopTemplate {
             ShopPageMetadata.of(content),
             MenuView.of(content),
             ShopJsonLd.of(content));
-    WebFile file = WebFile.html(page.execute(model));
+    WebFile file = WebFile.html(PAGE.execute(model));
     made.put(id, new Made(content, file));
     return file;
   }
 
   /** A page that says why there is no shop to show. */
   WebFile missing(String title, String advice) {
-    return WebFile.html(missing.execute(Map.of("title", title, "advice", advice)));
+    return WebFile.html(MISSING.execute(Map.of("title", title, "advice", advice)));
   }
 
   private static Template compile(String name) {

@@ -40,6 +40,7 @@ class RolesTest {
     private final Sample sample;
     private final Callers.Entry caller;
     private final int number;
+    private final String expected;
     private final Scene scene;
     private String answer;
 
@@ -47,6 +48,7 @@ class RolesTest {
       this.sample = sample;
       this.caller = caller;
       this.number = number;
+      this.expected = caller.caller().expected(sample);
       this.scene = isRefused() ? ofRefused : new Scene(frontEnd, number);
     }
 
@@ -55,7 +57,7 @@ class RolesTest {
     }
 
     private boolean isRefused() {
-      return !caller.caller().expected(sample).equals(Caller.SUCCESS);
+      return !expected.equals(Caller.SUCCESS);
     }
 
     void send(OkHttpClient http) throws IOException {
@@ -75,13 +77,13 @@ class RolesTest {
     }
 
     boolean isAsExpected() {
-      return answer.startsWith(isRefused() ? caller.caller().expected(sample) : "2");
+      return answer.startsWith(isRefused() ? expected : "2");
     }
 
     @Override
     public String toString() {
       return "%s as %s: expected %s, but got %s"
-          .formatted(sample, caller.caller().name(), caller.caller().expected(sample), answer);
+          .formatted(sample, caller.caller().name(), expected, answer);
     }
   }
 

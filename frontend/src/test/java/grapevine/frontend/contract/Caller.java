@@ -53,7 +53,7 @@ public record Caller(String name, Set<String> roles, String scheme, ProblemCode 
 
   private boolean seesOrder() {
     return Contract.shipped().operations().stream()
-        .filter(operation -> operation.toString().equals("GET " + ORDER))
+        .filter(operation -> operation.path().equals(ORDER) && operation.method().equals("GET"))
         .anyMatch(operation -> isOneOf(operation.roles()));
   }
 }

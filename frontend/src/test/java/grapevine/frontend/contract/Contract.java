@@ -77,13 +77,14 @@ public final class Contract {
 
   /** All operations of the URL's path. A literal path wins over one with names in braces. */
   List<Operation> at(HttpUrl url) {
+    List<Operation> matching =
+        operations.stream().filter(operation -> operation.matches(url)).toList();
     Optional<String> path =
-        operations.stream()
-            .filter(operation -> operation.captures(url).isPresent())
+        matching.stream()
             .map(Operation::path)
             .min(Comparator.comparingLong(found -> found.chars().filter(c -> c == '{').count()));
-    return operations.stream()
-        .filter(operation -> path.filter(operation.path()::equals).isPresent())
+    return matching.stream()
+        .filter(operation -> operation.path().equals(path.orElseThrow()))
         .toList();
   }
 

@@ -42,18 +42,17 @@ final class ExchangeCheck {
   }
 
   private void whole(boolean isRequestChecked) {
-    List<Operation> there = contract.at(exchange.url());
     Optional<Operation> operation = contract.find(exchange.method(), exchange.url());
-    if (there.isEmpty()) {
-      requireRefused(ProblemCode.NOT_FOUND, "the path is not declared");
-    } else if (operation.isEmpty()) {
-      requireRefused(ProblemCode.METHOD_NOT_ALLOWED, "the method is not declared");
-      requireAllowed(there);
-    } else {
+    if (operation.isPresent()) {
       answer(operation.get());
       if (exchange.isSuccess() && isRequestChecked) {
         new RequestCheck(contract, exchange, violations).request(operation.get());
       }
+    } else if (contract.at(exchange.url()).isEmpty()) {
+      requireRefused(ProblemCode.NOT_FOUND, "the path is not declared");
+    } else {
+      requireRefused(ProblemCode.METHOD_NOT_ALLOWED, "the method is not declared");
+      requireAllowed(contract.at(exchange.url()));
     }
   }
 
@@ -150,7 +149,7 @@ final class ExchangeCheck {
   /** Checks a request that was accepted. */
   private record RequestCheck(Contract contract, Exchange exchange, List<String> violations) {
     void request(Operation operation) {
-      Map<String, String> captures = operation.captures(exchange.url()).orElseThrow();
+      Map<String, String> captures = operation.captures(exchange.url());
       operation.parameters("path").forEach((name, part) -> text(name, part, captures.get(name)));
       query(operation.parameters("query"), exchange.url());
       new HeaderCheck(contract, exchange, violations).request(operation);

@@ -79,22 +79,29 @@ public record Operation(String method, String path, List<String> pattern, Part i
     return response(200).filter(ok -> ok.child("content").has("text/event-stream")).isPresent();
   }
 
-  /** The values of the names in braces; empty if the path does not match. */
-  Optional<Map<String, String>> captures(HttpUrl url) {
+  boolean matches(HttpUrl url) {
     List<String> segments = url.pathSegments();
     if (pattern.size() != segments.size()) {
-      return Optional.empty();
+      return false;
     }
+    for (int i = 0; i < pattern.size(); i++) {
+      if (!pattern.get(i).equals(segments.get(i)) && !pattern.get(i).startsWith("{")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The values of the names in braces, in a URL that matches. */
+  Map<String, String> captures(HttpUrl url) {
     Map<String, String> captures = new LinkedHashMap<>();
     for (int i = 0; i < pattern.size(); i++) {
       String name = pattern.get(i);
       if (name.startsWith("{")) {
-        captures.put(name.substring(1, name.length() - 1), segments.get(i));
-      } else if (!name.equals(segments.get(i))) {
-        return Optional.empty();
+        captures.put(name.substring(1, name.length() - 1), url.pathSegments().get(i));
       }
     }
-    return Optional.of(captures);
+    return captures;
   }
 
   @Override

@@ -18,6 +18,7 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -218,16 +219,14 @@ class RefreshRoundsTest {
                 new DeliveryQuery.ListOffersNear(AREA, Watch.OFFERS_MAX, null, now),
                 DeliveryQuery.FoundOffers.class)
             .page();
-    for (Screen screen : screens) {
+    String board =
+        all(cursor -> new OrderQuery.ListKitchenOrders("r1", Town.OPERATOR, true, 100, cursor));
+    String own = all(cursor -> new DeliveryQuery.ListClaimed("bob", 100, cursor));
+    for (Screen screen : new LinkedHashSet<>(screens)) {
       assertThat(screen.ids("near")).isEqualTo(near.items().stream().map(Order::id).toList());
       assertThat(screen.hasMore("near")).isEqualTo(near.nextCursor() != null);
-      assertThat(Json.text(screen.list("board")))
-          .isEqualTo(
-              all(
-                  cursor ->
-                      new OrderQuery.ListKitchenOrders("r1", Town.OPERATOR, true, 100, cursor)));
-      assertThat(Json.text(screen.list("own")))
-          .isEqualTo(all(cursor -> new DeliveryQuery.ListClaimed("bob", 100, cursor)));
+      assertThat(Json.text(screen.list("board"))).isEqualTo(board);
+      assertThat(Json.text(screen.list("own"))).isEqualTo(own);
     }
   }
 

@@ -16,24 +16,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Sends the examples of all operations in docs/openapi.yaml as all kinds of callers, and compares
- * the answers with the contract's x-roles. Writes them to target/roles.txt.
+ * the answers with the contract's x-roles. Writes them to a table in target.
  */
 class RolesTest {
-  private static final Path TABLE = Path.of("target", "roles.txt");
+  /** Together they show a missing check of the session, the account, the restaurant or the job. */
+  private static final Set<String> MAIN_CALLERS =
+      Set.of(
+          "nobody",
+          "another account",
+          "another restaurant's owner",
+          "a cook",
+          "an operator",
+          "a session with a forged role");
 
   /** What changes a restaurant comes after what needs it as it was. */
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
-  private final List<Callers.Entry> callers = Callers.all();
+  private final List<Callers.Entry> callers = new ArrayList<>(Callers.all());
 
   /** One request, and its answer, such as "200" or "404 ORDER_UNKNOWN". */
   private final class Visit {
@@ -88,7 +98,20 @@ class RolesTest {
   }
 
   @Test
-  void everybody_may_call_what_the_contract_says_and_nothing_else() throws Exception {
+  void the_main_callers_may_call_what_the_contract_says_and_nothing_else() throws Exception {
+    callers.removeIf(entry -> !MAIN_CALLERS.contains(entry.caller().name()));
+    assertThat(callers).hasSameSizeAs(MAIN_CALLERS);
+    assertAllAsExpected(Path.of("target", "roles-main.txt"));
+  }
+
+  @Test
+  @Tag("slow")
+  void all_others_may_call_what_the_contract_says_and_nothing_else() throws Exception {
+    callers.removeIf(entry -> MAIN_CALLERS.contains(entry.caller().name()));
+    assertAllAsExpected(Path.of("target", "roles-others.txt"));
+  }
+
+  private void assertAllAsExpected(Path tableFile) throws Exception {
     List<List<Visit>> rows = new ArrayList<>();
 
     try (FakeReplicaPort port = new FakeReplicaPort()) {
@@ -109,7 +132,7 @@ class RolesTest {
         rows.addAll(next);
       }
     }
-    Files.writeString(TABLE, table(rows));
+    Files.writeString(tableFile, table(rows));
     assertThat(rows).hasSizeGreaterThanOrEqualTo(Contract.shipped().operations().size());
     assertThat(rows.stream().flatMap(List::stream).filter(visit -> !visit.isAsExpected()))
         .isEmpty();

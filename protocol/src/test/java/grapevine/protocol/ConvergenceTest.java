@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,11 +18,18 @@ class ConvergenceTest {
   private static final Payload ASK = Payload.of("which?");
 
   @ParameterizedTest
-  @ValueSource(longs = {0, 100, 200, 300, 400, 500, 600, 700, 800, 900})
+  @ValueSource(longs = {0, 100})
   void every_acknowledged_update_is_everywhere_once(long firstSeed) {
     for (long seed = firstSeed; seed < firstSeed + 100; seed++) {
       check(seed);
     }
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(longs = {200, 300, 400, 500, 600, 700, 800, 900})
+  void every_acknowledged_update_is_everywhere_once_with_more_seeds(long firstSeed) {
+    every_acknowledged_update_is_everywhere_once(firstSeed);
   }
 
   private static void check(long seed) {

@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,7 +192,7 @@ class RefreshRoundsTest {
 
   /** Slow readers and newcomers included. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @ValueSource(longs = 1)
   void every_screen_ends_up_as_a_get_shows_it(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Screen> screens = new ArrayList<>(List.of(town.open(BOARD, NEAR, CLAIMED)));
@@ -228,6 +229,13 @@ class RefreshRoundsTest {
       assertThat(Json.text(screen.list("board"))).isEqualTo(board);
       assertThat(Json.text(screen.list("own"))).isEqualTo(own);
     }
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(longs = {2, 3, 4, 5})
+  void every_screen_ends_up_as_a_get_shows_it_with_more_seeds(long seed) {
+    every_screen_ends_up_as_a_get_shows_it(seed);
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,9 +127,9 @@ class OffersAreTakenTest {
     assertThat(shop.get("/menu").findValuesAsText("inStock")).containsExactly("false");
   }
 
-  /** The first begins on the day before the clocks go forward. */
+  /** It begins on the day before the clocks go forward. */
   @ParameterizedTest
-  @ValueSource(strings = {"2027-03-27", "2027-06-10"})
+  @ValueSource(strings = "2027-03-27")
   void every_offered_time_is_taken(String date) {
     Random dice = new Random(date.hashCode());
     int taken = 0;
@@ -159,6 +160,13 @@ class OffersAreTakenTest {
       requireOpening();
     }
     assertThat(taken).isGreaterThan(RESTAURANTS);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(strings = "2027-06-10")
+  void every_offered_time_is_taken_with_more_seeds(String date) {
+    every_offered_time_is_taken(date);
   }
 
   private void runAtRandom(Random dice, LocalDate special) {

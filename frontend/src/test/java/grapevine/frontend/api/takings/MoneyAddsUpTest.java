@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import okhttp3.Response;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,9 +100,9 @@ class MoneyAddsUpTest {
     assertThat(rows.get(soon).get(WANTED)).isEmpty();
   }
 
-  /** The clocks change in the second night of the first two. */
+  /** The clocks change in the second night, as they do after 29 October. */
   @ParameterizedTest
-  @ValueSource(strings = {"2027-03-26", "2027-10-29", "2027-12-30"})
+  @ValueSource(strings = "2027-03-26")
   void parts_give_totals_and_the_rows_of_an_export_give_the_takings(String date)
       throws IOException {
     Random dice = new Random(date.hashCode());
@@ -127,6 +128,14 @@ class MoneyAddsUpTest {
     assertThat(exported).containsExactlyInAnyOrderElementsOf(orders.keySet());
     assertThat(requireAgreement("from=" + date + "&to=" + first.plus(DAYS).date(), orders))
         .isEqualTo(exported);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(strings = {"2027-10-29", "2027-12-30"})
+  void parts_give_totals_and_the_rows_of_an_export_give_the_takings_with_more_seeds(String date)
+      throws IOException {
+    parts_give_totals_and_the_rows_of_an_export_give_the_takings(date);
   }
 
   /** Returns the order at the end of its life. Empty if it was refused, as its quote had said. */

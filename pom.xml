@@ -212,7 +212,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- Test classes with clusters mostly wait: several run at a time, each in a JVM of its own. -->
           <forkCount>${test.jvms}</forkCount>
-          <argLine>-XX:+UseSerialGC ${test.compilers} ${argLine}</argLine>
+          <argLine>-XX:+UseSerialGC -XX:MetaspaceSize=200m ${test.compilers} ${argLine}</argLine>
         </configuration></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version>
         <executions>
@@ -277,6 +277,7 @@
     <!-- Error Prone and the check of the format. -->
     <profile>
       <id>lint</id>
+      <modules><module>browser</module></modules>
       <build>
         <plugins>
           <!-- Maven would not compile classes again that are up to date, so Error Prone would not see them. -->

@@ -7,7 +7,7 @@
   <name>Grapevine browser</name>
   <description>Tests of the pages in a real browser; built with -Pbrowser only</description>
   <!-- The tests wait most of the time, so two of them share the machine well. -->
-  <properties><skipTests>false</skipTests><test.tags/><test.jvms>2</test.jvms></properties>
+  <properties><skipTests>true</skipTests><test.tags/><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>replica</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId><scope>test</scope></dependency>
@@ -22,4 +22,11 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <!-- The profile "lint" alone only compiles the tests, which needs no browser. -->
+    <profile>
+      <id>browser</id>
+      <properties><skipTests>false</skipTests></properties>
+    </profile>
+  </profiles>
 </project>

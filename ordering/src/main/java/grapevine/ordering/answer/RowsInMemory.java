@@ -1,6 +1,5 @@
 package grapevine.ordering.answer;
 
-import grapevine.common.Json;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.ForcedStorageSchema.LevelFact;
 import grapevine.ordering.execution.WorkListUpdater;
@@ -13,6 +12,7 @@ import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.TableRowReader;
+import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -27,10 +27,14 @@ import java.util.Optional;
  * replaces an existing one.
  */
 public final class RowsInMemory {
+  private static final CallId LEVEL_ROW = Fact.callId(ForcedStorageSchema.levelKey());
+  private static final int COMPACT_EVERY = 16;
+
   private final RecentRows rows = new RecentRows();
   private final WorkListUpdater openWork = new WorkListUpdater(RowsOnDisk.NONE);
   private final QueryCaches caches = new QueryCaches();
   private long sequence;
+  private int level = LevelFact.FIRST.level();
 
   public void put(LogRecord record) {
     put(OperationRow.of(sequence + 1, record));
@@ -54,6 +58,13 @@ public final class RowsInMemory {
     openWork.executed(row, replaced, rows);
     caches.executed(row);
     sequence = Math.max(sequence, row.sequence());
+    if (row.callId().equals(LEVEL_ROW)) {
+      level = Fact.read(row, LevelFact.class).level();
+    }
+    // A database forgets the changes of its lists when it writes its tables.
+    if (sequence % COMPACT_EVERY == 0) {
+      rows.listings().compact();
+    }
   }
 
   /**
@@ -68,20 +79,13 @@ public final class RowsInMemory {
     }
   }
 
+  /** The state is valid until the next row is put. */
   public CommittedState stateAt(Timestamps timestamps) {
     return stateAt(timestamps, List.of());
   }
 
   public CommittedState stateAt(Timestamps timestamps, List<Member> members) {
     return new CommittedState(
-        TableRowReader.NONE, new ReadView(timestamps, members, sequence, 0, level(), rows));
-  }
-
-  private int level() {
-    String key = ForcedStorageSchema.levelKey();
-    return rows.newest(Fact.callId(key))
-        .map(row -> Json.readOwn(Fact.valueIn(row, key), LevelFact.class))
-        .orElse(LevelFact.FIRST)
-        .level();
+        TableRowReader.NONE, new ReadView(timestamps, members, sequence, 0, level, rows));
   }
 }

@@ -53,6 +53,16 @@ public final class WorkListChanges {
     byList.put(change.listing.list(), new Chain(change, byList.get(change.listing.list())));
   }
 
+  /**
+   * Keeps only the entries that are listed now, so that reads do not pass over all that ever
+   * happened. Only for a store without tables, and while nobody reads an earlier state.
+   */
+  public void compact() {
+    List<Change> last = all();
+    byList.clear();
+    last.stream().filter(Change::isListed).forEach(this::add);
+  }
+
   /** The last change of each place in the range. Only to be looked up or sorted. */
   Map<ListCursor, Change> in(WorkListRange range, long upTo) {
     Map<ListCursor, Change> last = new HashMap<>();

@@ -153,9 +153,11 @@ public final class CoverageCounter implements Probe {
     reachedIf(
         after.isStarting() && after.heldUpdates() > before.heldUpdates(),
         CoverageMark.RESTART_HELD_UPDATES_BACK);
-    reachedIf(retired(after) > retired(before), CoverageMark.MEMBER_RETIRED);
+    boolean hasRetired =
+        !after.members().equals(before.members()) && retired(after) > retired(before);
+    reachedIf(hasRetired, CoverageMark.MEMBER_RETIRED);
     reachedIf(
-        retired(after) > retired(before) && !(step.input instanceof ReplicaManagerInput.Committed),
+        hasRetired && !(step.input instanceof ReplicaManagerInput.Committed),
         CoverageMark.RETIREMENT_WAITED_FOR_A_CUT);
     long executed = sum(after.valueTimestamp()) - sum(before.valueTimestamp());
     reachedIf(executed > step.applied, CoverageMark.DUPLICATE_SKIPPED);

@@ -31,7 +31,7 @@ public final class ForcedSequenceChecker extends Checker<ForcedSequenceChecker.R
   // These maps are never iterated.
   private final Map<Long, Decided> atPlace = new LinkedHashMap<>();
   private final Map<CallId, Value.Decision> ofCall = new LinkedHashMap<>();
-  private final Map<Long, List<String>> membersAt = new LinkedHashMap<>();
+  private final Map<Long, List<Member>> membersAt = new LinkedHashMap<>();
 
   private record Decided(CallId callId, Value.Decision decision) {}
 
@@ -125,14 +125,22 @@ public final class ForcedSequenceChecker extends Checker<ForcedSequenceChecker.R
     if (state.valueTimestamp().forced() == 0) {
       return;
     }
-    List<String> members =
-        state.members().stream()
-            .map(member -> member.id() + " " + member.state() + " " + member.cut())
-            .toList();
-    List<String> before = membersAt.putIfAbsent(state.valueTimestamp().forced(), members);
-    if (before != null && !before.equals(members)) {
+    List<Member> members = state.members();
+    List<Member> before = membersAt.putIfAbsent(state.valueTimestamp().forced(), members);
+    if (before != null && !areAgreed(before, members)) {
       throw violated(replica + " has members " + members + ", others " + before);
     }
+  }
+
+  private static boolean areAgreed(List<Member> some, List<Member> others) {
+    boolean isSame = some.size() == others.size();
+    for (int i = 0; isSame && i < some.size(); i++) {
+      Member one = some.get(i);
+      Member other = others.get(i);
+      isSame =
+          one.id().equals(other.id()) && one.state() == other.state() && one.cut() == other.cut();
+    }
+    return isSame;
   }
 
   @Override

@@ -56,12 +56,14 @@ final class KnownMembers implements Probe {
   /** Returns the number of other members. */
   int othersOf(MemberId replica) {
     View view = views.getOrDefault(replica, View.NONE);
-    return view.forced == 0
-        ? founders - 1
-        : (int)
-            view.members.stream()
-                .filter(member -> member.isIn() && !member.id().equals(replica))
-                .count();
+    if (view.forced == 0) {
+      return founders - 1;
+    }
+    int others = 0;
+    for (Member member : view.members) {
+      others += member.isIn() && !member.id().equals(replica) ? 1 : 0;
+    }
+    return others;
   }
 
   /**
@@ -91,10 +93,12 @@ final class KnownMembers implements Probe {
 
   boolean isIn(MemberId replica, String name) {
     View view = views.getOrDefault(replica, View.NONE);
-    boolean isFounder = view.forced == 0 && !joined.contains(name);
-    return isFounder
-        || view.members.stream()
-            .anyMatch(member -> member.isIn() && member.id().name().equals(name));
+    for (Member member : view.members) {
+      if (member.isIn() && member.id().name().equals(name)) {
+        return true;
+      }
+    }
+    return view.forced == 0 && !joined.contains(name);
   }
 
   /** Whether a replica manager has executed the retirement of another. */

@@ -37,26 +37,29 @@ final class OrderCacheChecker {
 
   void requireSame(MemberId member, CommittedState state) throws CommittedState.Outdated {
     Map<CallId, Folded> known = last.computeIfAbsent(member, any -> new LinkedHashMap<>());
-    for (CallId order : orders.keySet()) {
-      Optional<OrderProgress> live = new OrderProgressReader(state).live(order);
+    OrderProgressReader reader = new OrderProgressReader(state);
+    for (Map.Entry<CallId, List<CallId>> each : orders.entrySet()) {
+      CallId order = each.getKey();
+      Optional<OrderProgress> live = reader.live(order);
       if (live.isEmpty()) {
         continue;
       }
       List<OperationRow> rows = new ArrayList<>(state.orderAndEvents(order));
-      for (CallId fact : orders.get(order)) {
+      for (CallId fact : each.getValue()) {
         state.operation(fact).ifPresent(rows::add);
       }
       Folded before = known.get(order);
+      boolean isUnchanged = before != null && before.rows.equals(rows);
       Optional<OrderProgress> folded =
-          before != null && before.rows.equals(rows)
-              ? before.progress
-              : OrderProgress.of(order, rows);
+          isUnchanged ? before.progress : OrderProgress.of(order, rows);
       if (!live.equals(folded)) {
         throw new InvariantViolated(
             OrderIndexChecker.NAME, member + " keeps " + live + ", but its rows give " + folded);
       }
       // The two are equal, and the same object is quicker to compare.
-      known.put(order, new Folded(rows, live));
+      if (!isUnchanged) {
+        known.put(order, new Folded(rows, live));
+      }
     }
   }
 }

@@ -21,6 +21,14 @@ public final class SeedCheck implements LongFunction<String> {
     }
   }
 
+  /** The same for only those of the seed's runs in which people pay, if it has any. */
+  public static final class Payments implements LongFunction<String> {
+    @Override
+    public String apply(long seed) {
+      return SeedRunner.hasPayments(seed) ? violationOf(() -> SeedRunner.runPayments(seed)) : null;
+    }
+  }
+
   private static String violationOf(Runnable run) {
     try {
       run.run();

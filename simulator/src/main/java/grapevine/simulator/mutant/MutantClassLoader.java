@@ -2,9 +2,11 @@ package grapevine.simulator.mutant;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Loads every class of {@code grapevine} again, with the mutated ones from the compiler's output.
@@ -13,6 +15,9 @@ import java.util.TreeSet;
  */
 final class MutantClassLoader extends ClassLoader {
   private static final String OURS = "grapevine.";
+
+  /** By name. Each mutant loads hundreds of classes, and finding their files is slow. */
+  private static final Map<String, byte[]> ORIGINALS = new ConcurrentHashMap<>();
 
   private final Map<String, byte[]> mutated;
   private final TreeSet<String> mutatedFiles = new TreeSet<>();
@@ -37,7 +42,10 @@ final class MutantClassLoader extends ClassLoader {
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     // If the mutant has removed a nested class, do not load the original one.
-    byte[] bytes = mutatedFiles.contains(outermost(name)) ? mutated.get(name) : originalBytes(name);
+    byte[] bytes =
+        mutatedFiles.contains(outermost(name))
+            ? mutated.get(name)
+            : ORIGINALS.computeIfAbsent(name, this::originalBytes);
     if (bytes == null) {
       throw new ClassNotFoundException(name);
     }
@@ -49,11 +57,11 @@ final class MutantClassLoader extends ClassLoader {
     return nested < 0 ? name : name.substring(0, nested);
   }
 
-  private byte[] originalBytes(String name) throws ClassNotFoundException {
+  private byte[] originalBytes(String name) {
     try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
       return in == null ? null : in.readAllBytes();
     } catch (IOException e) {
-      throw new ClassNotFoundException(name, e);
+      throw new UncheckedIOException("cannot read the class " + name, e);
     }
   }
 }

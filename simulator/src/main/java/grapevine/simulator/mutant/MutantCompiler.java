@@ -29,7 +29,7 @@ import javax.tools.ToolProvider;
  */
 public final class MutantCompiler {
   private static final List<String> OPTIONS =
-      List.of("-proc:none", "-implicit:none", "-Xlint:none", "-g");
+      List.of("-proc:none", "-implicit:none", "-Xlint:none", "-g", "-XDstringConcat=inline");
 
   private final Path projectRoot;
   private final JavaCompiler compiler;

@@ -29,6 +29,7 @@ public final class MutantRun {
   private static final String SCENARIO_PAGE = "grapevine.simulator.scenario.ScenarioDiagramPage";
 
   private static final String ERASURES = "$Erasures";
+  private static final String PAYMENTS = "$Payments";
 
   private final MutantCompiler compiler;
   private final MutantIndex index;
@@ -59,8 +60,9 @@ public final class MutantRun {
   /** Does not run the seeds with the original sources, because the caller does that elsewhere. */
   MutantRun trustingOriginalSeeds() {
     for (long seed = 1; seed <= seedsMax; seed++) {
-      originals.put(seedCheck + " " + seed, Optional.empty());
-      originals.put(seedCheck + ERASURES + " " + seed, Optional.empty());
+      for (String runs : List.of("", ERASURES, PAYMENTS)) {
+        originals.put(seedCheck + runs + " " + seed, Optional.empty());
+      }
     }
     return this;
   }
@@ -119,7 +121,7 @@ public final class MutantRun {
 
   private Optional<MutantResult.Catch> bySeed(
       Mutant mutant, ClassLoader mutated, ClassLoader original) {
-    String check = forRunsOf(mutant, seedCheck);
+    String check = mutant.isOfPayments() ? seedCheck + PAYMENTS : forRunsOf(mutant, seedCheck);
     LongStream hint = index.hint(mutant.name()).stream();
     for (long seed :
         LongStream.concat(hint, LongStream.rangeClosed(1, seedsMax)).distinct().toArray()) {

@@ -34,6 +34,8 @@
     <test.jvms>1</test.jvms>
     <!-- Most tests are over before the JVM's second compiler pays off. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.compilers>
+    <!-- For the few tests that run for minutes. With its usual inlining, the second compiler would be busy for most of that time. -->
+    <test.compilers.long>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.compilers.long>
     <argLine/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>

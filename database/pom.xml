@@ -16,9 +16,8 @@
   <profiles>
     <profile>
       <id>slow</id>
-      <!-- The pairs of operations ask millions of queries, so the second compiler pays off.
-           With its usual inlining, it would be busy for most of the test. -->
-      <properties><test.compilers>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.compilers></properties>
+      <!-- The pairs of operations ask millions of queries, so the second compiler pays off. -->
+      <properties><test.compilers>${test.compilers.long}</test.compilers></properties>
     </profile>
   </profiles>
 </project>

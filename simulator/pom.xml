@@ -33,7 +33,7 @@
             <executions>
               <execution><id>default-test</id><configuration><excludes><exclude>**/SimulationTest.java</exclude></excludes></configuration></execution>
               <execution><id>seeds</id><goals><goal>test</goal></goals>
-                <configuration><includes><include>**/SimulationTest.java</include></includes><argLine>-XX:+UseSerialGC ${argLine}</argLine></configuration></execution>
+                <configuration><includes><include>**/SimulationTest.java</include></includes><argLine>-XX:+UseSerialGC ${test.compilers.long} ${argLine}</argLine></configuration></execution>
             </executions></plugin>
         </plugins>
       </build>

@@ -381,7 +381,7 @@ paths:
       description: >-
         The export contains all orders of the chosen days, up to 20,000, as they are now. Its completed orders add up to the takings, unless an
         operator has corrected an order on a later day. The VAT columns describe each order's total before refunds, whatever its
-        status, and `VAT (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
+        status, and `VAT before refunds (£)` is empty if no part has a stated rate. For a tax return, use `exportTakings` or `exportLedgerEntries`.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
@@ -664,8 +664,8 @@ paths:
       summary: Export up to 50,000 ledger entries of up to 366 days (owner, managers, operators)
       description: >-
         Each entry has one row for each of its parts, with the columns of `exportTakings`. The other columns are `Time (London)`, `Kind`, `Order`,
-        `Driver` and `Driver id` (who holds a payment), `Adjusted day`, `Entry id`, `Order id` and `Refund id`. The rows add up to `ledger` of the
-        takings. Later releases add columns only at the end.
+        `Driver` and `Driver id` (who holds a payment), `Adjusted day`, `Entry id`, `Order id`, `Refund id` and `Credit note`. The rows add up to
+        `ledger.totals` of the takings. Later releases add columns only at the end.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
@@ -7149,6 +7149,7 @@ components:
         orderId: {$ref: '#/components/schemas/Id', description: Absent for CASH_HANDED_IN and ADJUSTMENT}
         orderNumber: {type: string}
         refundId: {$ref: '#/components/schemas/Id'}
+        creditNotes: {type: array, items: {type: string}, description: The numbers of the credit notes that the entry has caused. Absent if there are none}
         adjustedDay: {type: string, format: date, description: The cashed-up day that an ADJUSTMENT is for}
         amounts: {$ref: '#/components/schemas/LedgerAmounts'}
     LedgerEntries:
@@ -7162,7 +7163,7 @@ components:
       type: object
       additionalProperties: false
       description: The sums of the period's ledger entries
-      required: [totals, ways, cashInTillPence, drivers, kinds, days, hours]
+      required: [totals, ways, cashInTillPence, drivers, deliveries, kinds, days, hours]
       properties:
         totals: {$ref: '#/components/schemas/LedgerAmounts', description: '`grossPence` is the net takings: sales less refunds and corrections'}
         ways: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}, description: 'The money by payment method, after refunds'}
@@ -7170,7 +7171,8 @@ components:
           description: 'Cash that was collected at the counter or handed in by drivers, less refunds in cash. It excludes AT_DOOR and any float'}
         drivers:
           type: array
-          description: 'The drivers who hold money from this period. The cash of orders from below feature level 7 counts as handed in'
+          description: 'The drivers who hold money from this period, or are in one of its adjustments. An adjustment moves no debt, so these amounts
+            leave it out. The cash of orders from below feature level 7 counts as handed in'
           items:
             type: object
             additionalProperties: false
@@ -7180,6 +7182,15 @@ components:
               name: {type: string}
               owesPence: {type: integer, description: 'Cash collected, less cash handed in'}
               notStatedPence: {type: integer, description: 'Collected at the door, but not recorded as cash or card. Cash that is handed in beyond `owesPence` reduces it'}
+        deliveries:
+          type: array
+          maxItems: 1000
+          description: The completed deliveries of each known driver, however they were paid, and their tips before refunds
+          items:
+            type: object
+            additionalProperties: false
+            required: [driverId, orders, tipPence]
+            properties: {driverId: {type: string}, name: {type: string}, orders: {type: integer}, tipPence: {type: integer}}
         kinds:
           type: array
           items:
@@ -7289,8 +7300,8 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [line, name, quantity]
-            properties: {line: {type: integer}, name: {type: string}, quantity: {type: integer, minimum: 1}}
+            required: [line, name, choices, quantity]
+            properties: {line: {type: integer}, name: {type: string}, choices: {type: array, items: {type: string}}, quantity: {type: integer, minimum: 1}}
         totalPence: {type: integer}
         taxPence: {type: integer}
         rates: {type: array, items: {$ref: '#/components/schemas/LedgerRate'},

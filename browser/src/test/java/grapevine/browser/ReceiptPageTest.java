@@ -38,6 +38,14 @@ class ReceiptPageTest {
     browser.visit(home + "/kitchen#/vat/" + Customer.RESTAURANT);
     browser.type("#vat-number", "gb 123 4567 89");
     browser.type("#vat-address", "1 Elvet Bridge, Durham DH1 3AA");
+    browser.click("#save-vat");
+    browser.awaitText("#vat-said", "No rate is set");
+    for (String view : List.of("menu", "money")) {
+      browser.click("#views a[href^='#/" + view + "/']");
+      browser.awaitText("#unrated", "No VAT rate is set for");
+      browser.click("#unrated a");
+      browser.find("#vat-missing");
+    }
     browser.click("#vat-all option[value='20']");
     browser.click("#save-vat");
     browser.awaitText("#vat-said", "Saved.");
@@ -45,6 +53,8 @@ class ReceiptPageTest {
     Workers.look(browser, "VAT");
     browser.picture("vat");
     browser.click("#vat-another summary");
+    browser.type("#vat-other", "0.2", Keys.ENTER);
+    browser.awaitText("#vat-another", "such as 20 for 20%");
     browser.type("#vat-other", "13,5 %", Keys.ENTER);
     browser.click("#vat-service option[value='13.5']");
     browser
@@ -69,8 +79,22 @@ class ReceiptPageTest {
     assertThat(browser.count("#goods tbody tr")).isEqualTo(Bounds.LINES);
     Workers.look(browser, "receipt");
     assertThat(sheets()).isEqualTo(1);
+    showsAnOptionWithItsOwnRateInItsOwnRow(order);
     givesBackWhatWasPaidTooMuch(home, order);
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void showsAnOptionWithItsOwnRateInItsOwnRow(String order) {
+    browser.run(
+        """
+        const {get} = await import('/assets/shared/api.js');
+        const {receiptPaper} = await import('/assets/takings/receipt-paper.js');
+        const lines = [{name: 'Box', choices: ['Can'], quantity: 1, linePence: 770, vatPercent: 0,
+          options: [{name: 'Can', pence: 120, vatPercent: 20}]}];
+        document.querySelector('.receipt').replaceWith(receiptPaper({...await get('/v1/orders/%s/receipt'), lines}));
+        """
+            .formatted(order));
+    browser.awaitText("#goods", "1 \u00d7 Box 0% \u00a36.50 with Can 20% \u00a31.20");
   }
 
   /** An operator takes one dish off. The driver still hands in all that was collected. */

@@ -68,7 +68,17 @@ class TakingsPageTest {
     Workers.look(browser, "a day that is cashed up");
 
     refundOneDish(order.path("id").asText());
+    // After 04:00, the refund counts on the next day by itself.
+    if (BusinessDay.at(System.currentTimeMillis()).equals(BusinessDay.at(placedMillis))) {
+      browser.visit(
+          "%s/kitchen#/money/%s?from=%s"
+              .formatted(home, Customer.RESTAURANT, BusinessDay.at(placedMillis).date()));
+      browser.awaitText("#hours-note", "The net takings are " + PayOnlineTest.pounds(totalPence));
+      browser.awaitText("#kinds", "Added back, to count on the next open day");
+    }
     Workers.openMoney(browser, home);
+    browser.awaitText("#hand-in", "To record a hand-in");
+    browser.awaitText("#hand-in", "Dev Owes nothing");
     download();
     browser.run(WITHOUT_LEDGER);
     browser.click("//button[.='Last 7 days']");
@@ -79,6 +89,8 @@ class TakingsPageTest {
 
   private void handInAndCashUp(long totalPence) {
     browser.awaitText("#hand-in", "Dev Owes " + PayOnlineTest.pounds(totalPence));
+    browser.awaitText("#hand-in", "£1.50 in tips");
+    browser.awaitText("#orders", "Completed · Cash");
     browser.type("#hand-in input", "5", Keys.ENTER);
     browser.awaitText("#till", "£5.00");
     browser.awaitText("#owed", PayOnlineTest.pounds(totalPence - 500));
@@ -100,6 +112,9 @@ class TakingsPageTest {
     assertThat(browser.text("#till")).contains("£20.00");
     browser.click("#entries summary");
     browser.awaitText("#entries", "Cash handed in");
+    browser.awaitText("#entries", "to the next open day");
+    browser.awaitText(
+        "#adjustments", "Dev owes " + PayOnlineTest.pounds(totalPence - 2000) + " less");
   }
 
   private void refundOneDish(String order) {

@@ -92,7 +92,7 @@ function obstacle() {
 function soundSwitch(now, decide) {
   if (now.choice === null) {
     return h('p', {class: 'calling'}, 'Play a sound for new orders until someone responds? ',
-      decide(true, 'Turn sound on', {class: 'main', id: 'ring'}), ' ', decide(false, 'Keep sound off', {class: 'quiet'}));
+      h('span', {class: 'answers'}, decide(true, 'Turn sound on', {class: 'main', id: 'ring'}), ' ', decide(false, 'Keep sound off', {class: 'quiet'})));
   }
   const state = !now.choice ? 'Sound is off.' : now.obstacle ? 'Alerts are not working.' : 'Sound is on.';
   return h('p', {class: 'soft small'}, h('span', {id: 'sound'}, state), ' ',

@@ -11,6 +11,7 @@ import {momentOf} from '../shared/opening.js';
 import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
+import {unratedNotice} from './kitchen-vat.js';
 
 export async function menuView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
@@ -30,6 +31,7 @@ export async function menuView({argument: id, leaving}) {
     isManager && h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
       h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Import menu'),
       rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, 'Add photos')),
+    isManager && unratedNotice(id, leaving),
     isManager && unfinished > 0 && notice('warn', h('p', {}, `${plural(unfinished, 'photo is', 'photos are')} not on the menu yet. `,
       h('a', {href: address('photos', id)}, 'Continue adding photos'))),
     h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,

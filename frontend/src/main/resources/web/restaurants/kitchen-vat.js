@@ -3,6 +3,7 @@
 import {get, put} from '../shared/api.js';
 import {button, checkbox, field, fill, h, notice, select} from '../shared/dom.js';
 import {plural, typed} from '../shared/format.js';
+import {address as addressOf} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
 
 const NONE = '';
@@ -52,6 +53,15 @@ export async function vatView({argument: id, leaving}) {
 }
 
 const unrated = ({number, dishes}) => number ? dishes.filter(dish => dish.percent === undefined) : [];
+
+/** Warns other views of dishes without a rate. It stays empty if the settings cannot be read, so that it holds up no view. */
+export function unratedNotice(id, signal) {
+  const element = h('div', {id: 'unrated'});
+  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(unrated, () => []).then(dishes => fill(element, dishes.length > 0
+    && notice('warn', h('p', {}, `No VAT rate is set for ${someOf(dishes.map(dish => dish.name))}. `,
+      'No VAT is counted for such a dish, and its order gets no VAT receipt. ', h('a', {href: addressOf('vat', id)}, 'Set VAT rates')))));
+  return element;
+}
 
 /** One row for each thing that can have a rate. */
 const rowsOf = ({dishes, deliveryPercent, servicePercent}) => [
@@ -140,8 +150,10 @@ class RatesForm {
     const said = h('p', {'aria-live': 'polite', id: 'vat-other-said'});
     const add = () => {
       const text = rate.input.value.replace(/\s*%?\s*$/, '').trim().replace(',', '.');
-      const isRate = /^\d{1,3}(\.\d{1,2})?$/.test(text) && Number(text) <= 100;
-      rate.say(isRate ? '' : 'Enter a number from 0 to 100, with at most two decimals.');
+      // 0.2 is far more likely to mean 20% than 0.2%.
+      const isFraction = Number(text) > 0 && Number(text) < 1;
+      const isRate = !isFraction && /^\d{1,3}(\.\d{1,2})?$/.test(text) && Number(text) <= 100;
+      rate.say(isRate ? '' : isFraction ? 'Enter the rate in percent, such as 20 for 20%.' : 'Enter a number from 0 to 100, with at most two decimals.');
       fill(said, isRate && `You can now choose ${Number(text)}% in the lists below.`);
       if (isRate) {
         this.offered.add(String(Number(text)));

@@ -17,22 +17,20 @@ const total = amounts => amounts.reduce((sum, pence) => sum + pence, 0);
 /**
  * What each driver has collected and still owes, by name.
  *
- * @param entries those of the one day that is shown, else null. A day that is cashed up keeps its totals, so only its entries
- *   show a later hand-in
+ * @param entries those of the one day that is shown, else null
  */
 export function driversOf({money: received, ledger}, entries) {
   const collectors = received?.drivers ?? [];
   const handIns = (entries ?? []).filter(entry => entry.kind === 'CASH_HANDED_IN').map(entry => entry.amounts.payments.find(paid => paid.driverId));
-  const ids = new Set([...collectors.map(each => each.id), ...(entries ? handIns.map(each => each.driverId) : (ledger?.drivers ?? []).map(each => each.id))]);
+  const deliveries = ledger?.deliveries ?? [];
+  const ids = new Set([...[...collectors, ...ledger?.drivers ?? []].map(each => each.id), ...[...deliveries, ...handIns].map(each => each.driverId)]);
   return [...ids].map(id => {
     const booked = ledger?.drivers.find(each => each.id === id);
-    const driver = {id, name: booked?.name, orders: 0, cashPence: 0, cardPence: 0, notStatedPence: 0, ...collectors.find(each => each.id === id)};
+    const driver = {id, name: booked?.name, orders: 0, cashPence: 0, cardPence: 0, notStatedPence: 0, tipPence: 0,
+      ...collectors.find(each => each.id === id), ...deliveries.find(each => each.driverId === id)};
     const handedIn = withoutUndone(handIns.filter(each => each.driverId === id).map(each => -each.pence));
-    const held = way => total(entries.filter(entry => entry.kind !== 'ADJUSTMENT').flatMap(entry => entry.amounts.payments)
-      .filter(paid => paid.driverId === id && paid.way === way).map(paid => paid.pence));
     // The ledger counts the cash of an unknown driver, and of orders from below feature level 7, as being in the till.
-    const {owesPence = 0, notStatedPence = 0} = !ledger ? {...driver, owesPence: driver.cashPence}
-      : entries?.length > 0 && id ? {owesPence: held('CASH'), notStatedPence: held('AT_DOOR')} : booked ?? {};
+    const {owesPence = 0, notStatedPence = 0} = ledger ? booked ?? {} : {...driver, owesPence: driver.cashPence};
     return {...driver, name: driver.name ?? 'Unknown driver', handedIn, owesPence, atMostPence: owesPence + notStatedPence};
   }).sort((one, other) => one.name.localeCompare(other.name));
 }
@@ -68,11 +66,11 @@ export function debtsNotice(restaurantId, debts, {from, to}) {
 
 /** @param day {path, day, read(), changed(focusId)} if hand-ins can be recorded, else null */
 export const driversPanel = (drivers, day, hint) => drivers.length > 0 && h('section', {class: 'panel', id: 'hand-in'},
-  h('h2', {id: 'drivers-title', tabindex: -1}, 'Drivers'), h('p', {class: 'soft small'}, 'Amounts include tips and fees. ', hint),
+  h('h2', {id: 'drivers-title', tabindex: -1}, 'Drivers'), h('p', {class: 'soft small'}, 'Cash and card amounts include tips and fees. ', hint),
   h('ul', {class: 'plain'}, drivers.map((driver, index) => h('li', {class: 'driver', 'data-driver': driver.id},
     h('div', {class: 'row'}, h('h3', {}, h('bdi', {}, driver.name)), balance(driver)),
     h('p', {class: 'soft small'}, [plural(driver.orders, 'delivery', 'deliveries'),
-      ...[[driver.cashPence, 'in cash'], [driver.cardPence, 'by card'], [driver.notStatedPence, 'with no method recorded']]
+      ...[[driver.cashPence, 'in cash'], [driver.cardPence, 'by card'], [driver.notStatedPence, 'with no method recorded'], [driver.tipPence, 'in tips']]
         .filter(([pence]) => pence > 0).map(([pence, how]) => `${money(pence)} ${how}`)].join(' · ')),
     day && driver.id && handInControls(driver, index, day)))));
 

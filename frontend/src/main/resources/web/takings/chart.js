@@ -17,7 +17,10 @@ const shortMonth = dayFormat({month: 'short'});
 const longMonth = dayFormat({month: 'long', year: 'numeric'});
 
 /** Shows the hours from the first sale to the last, in the order of a business day. */
-export function hourChart(hours) {
+export function hourChart({hours, totals}) {
+  const hoursPence = hours.reduce((pence, {grossPence}) => pence + grossPence, 0);
+  const note = hoursPence !== totals.grossPence && h('p', {class: 'hint', id: 'hours-note'},
+    `The hours add up to ${money(hoursPence)}. The net takings are ${money(totals.grossPence)}, because changes after a cash-up count on the next open day.`);
   const places = hours.map(({hour}) => (hour + 24 - FIRST_HOUR) % 24);
   const first = Math.max(0, Math.min(...places, Math.max(...places) + 1 - HOURS_MIN));
   const time = hour => `${String(hour % 24).padStart(2, '0')}:00`;
@@ -26,7 +29,7 @@ export function hourChart(hours) {
     const hour = (FIRST_HOUR + first + index) % 24;
     const {grossPence = 0, sales = 0} = hours.find(each => each.hour === hour) ?? {};
     return {label: count > HOURS_MIN ? time(hour).slice(0, 2) : time(hour), name: `${time(hour)} to ${time(hour + 1)}`, pence: grossPence, detail: plural(sales, 'order')};
-  }));
+  }), note);
 }
 
 export function dayChart(period, days) {
@@ -40,7 +43,7 @@ export function dayChart(period, days) {
 }
 
 /** @param bars each is {label, name, pence, detail}; a negative bar hangs below the axis */
-function chart(title, bestTitle, bars) {
+function chart(title, bestTitle, bars, note) {
   const best = bars.reduce((one, other) => other.pence > one.pence ? other : one);
   const bottom = Math.min(0, ...bars.map(bar => bar.pence));
   const step = roundStep((Math.max(0, best.pence) - bottom) / 4);
@@ -60,7 +63,8 @@ function chart(title, bestTitle, bars) {
       h('ol', {class: 'plain', 'aria-label': `Net takings ${title.toLowerCase()}`}, bars.map((bar, index) => h('li', {title: text(bar)},
         placed(h('div', {class: bar.pence < 0 ? 'column below' : 'column'}), Math.min(0, bar.pence), Math.abs(bar.pence)),
         index % labelEvery === 0 && h('span', {class: 'axis-label', 'aria-hidden': 'true'}, bar.label),
-        h('span', {class: 'unseen'}, text(bar)))))));
+        h('span', {class: 'unseen'}, text(bar)))))),
+    note);
 }
 
 /** The smallest of £1, £2, £5, £10, £20 and so on that is at least this amount. */

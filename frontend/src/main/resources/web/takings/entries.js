@@ -20,7 +20,7 @@ const KINDS = {
   REFUND: ['Refund', 'Refunds'],
   REFUND_CANCELLED: ['Refund cancelled', 'Cancelled refunds'],
   REFUND_REPAID: ['Failed refund repaid'],
-  ADJUSTMENT: ['Late adjustment', 'Late adjustments'],
+  ADJUSTMENT: ['Late adjustment', 'Late changes moved to or from other days'],
 };
 
 export const kindsLabel = kind => KINDS[kind]?.[1] ?? word(kind);
@@ -41,20 +41,33 @@ export async function allEntries(path, period, signal) {
 const signed = pence => `${pence > 0 ? '+' : ''}${money(pence)}`;
 
 function effects({grossPence, taxPence, payments}, drivers) {
-  const holder = ({way, driverId}) => driverId && way !== 'CARD_AT_DOOR' ? `Held by ${drivers.find(each => each.id === driverId)?.name ?? 'a driver'}`
-    : way === 'CASH' ? 'Cash in the till' : METHOD_LABELS[way];
-  return [['Takings', grossPence], ['VAT', taxPence], ...payments.map(paid => [holder(paid), paid.pence])]
-    .filter(([, pence]) => pence !== 0).map(([label, pence], index) => [index > 0 && ' · ', h('bdi', {}, label), ` ${signed(pence)}`]);
+  const figure = (label, pence) => pence !== 0 && `${label} ${signed(pence)}`;
+  const payment = ({way, driverId, pence}) => driverId && way !== 'CARD_AT_DOOR'
+    ? [h('bdi', {}, drivers.find(each => each.id === driverId)?.name ?? 'A driver'),
+      ` owes ${way === 'CASH' ? '' : 'up to '}${money(Math.abs(pence))} ${pence < 0 ? 'less' : 'more'}`]
+    : figure(way === 'CASH' ? 'Cash in the till' : METHOD_LABELS[way], pence);
+  return [figure('Takings', grossPence), figure('VAT', taxPence), ...payments.map(payment)].filter(Boolean).map((text, index) => [index > 0 && ' · ', text]);
 }
+
+/** On its own day, an adjustment is the opposite of the change that it moves. */
+const change = ({day, adjustedDay, amounts}) => day !== adjustedDay ? amounts
+  : {grossPence: -amounts.grossPence, taxPence: -amounts.taxPence, payments: amounts.payments.map(paid => ({...paid, pence: -paid.pence}))};
+
+const move = ({day, adjustedDay}) => ` · moved from ${shortDay(adjustedDay)} to ${day === adjustedDay ? 'the next open day' : shortDay(day)}`;
+
+/** The adjustments among one day's entries, each as a label and what it adds to the takings. */
+export const adjustmentRows = entries => entries.filter(({kind, amounts}) => kind === 'ADJUSTMENT' && amounts.grossPence !== 0)
+  .map(({day, adjustedDay, amounts: {grossPence}}) => [day !== adjustedDay ? `Late changes from ${shortDay(adjustedDay)}`
+    : `${grossPence > 0 ? 'Added back' : 'Taken off'}, to count on the next open day`, grossPence]);
 
 /** A closed list, which loads when it is opened. */
 export function entriesPanel(path, period, drivers, signal) {
   const list = h('div');
   const row = entry => h('li', {class: 'entry'},
     h('p', {}, h('strong', {}, KINDS[entry.kind]?.[0] ?? word(entry.kind)), entry.orderNumber && ` · ${entry.orderNumber}`,
-      entry.adjustedDay ? ` for ${shortDay(entry.adjustedDay)}, counted on ${shortDay(entry.day)}` : ` · ${when(entry.at)}`,
+      entry.adjustedDay ? move(entry) : ` · ${when(entry.at)}`,
       entry.kind === 'REFUND' && [' · ', creditNoteLink(entry)]),
-    h('p', {class: 'soft small'}, effects(entry.amounts, drivers)));
+    h('p', {class: 'soft small'}, effects(change(entry), drivers)));
   const load = ({target}) => target.open && trying(list, async () => fill(list, await inSteps(ENTRIES_AT_ONCE, loader(path, period, signal), row, 'No entries.')));
   return h('details', {class: 'panel', id: 'entries', ontoggle: load}, h('summary', {}, h('h2', {}, 'Ledger entries')), list);
 }
@@ -64,9 +77,6 @@ export function adjustmentsNotice({kinds}, entries, drivers) {
   const count = kinds.find(each => each.kind === 'ADJUSTMENT')?.entries;
   const cause = ({day, adjustedDay}) => day === adjustedDay ? 'This day changed after it was cashed up. Its totals stay, and this is moved to the next open day: '
     : `${shortDay(adjustedDay)} changed after it was cashed up, so this day includes: `;
-  // On its own day, an adjustment is the opposite of the change.
-  const change = ({day, adjustedDay, amounts}) => day !== adjustedDay ? amounts
-    : {grossPence: -amounts.grossPence, taxPence: -amounts.taxPence, payments: amounts.payments.map(paid => ({...paid, pence: -paid.pence}))};
   return count > 0 && h('div', {id: 'adjustments'}, notice('warn', entries
     ? entries.filter(entry => entry.kind === 'ADJUSTMENT').map(entry => h('p', {}, h('strong', {}, 'Late adjustment. '), cause(entry), effects(change(entry), drivers)))
     : h('p', {}, `This period has ${plural(count, 'late adjustment')} for days that changed after they were cashed up. See the ledger entries below.`)));

@@ -2,6 +2,7 @@
 // takings have no `ledger`, and below level 6 no `money`, so the view leaves out what needs them.
 
 import {cashOwedTo} from '../payments/cash-owed.js';
+import {unratedNotice} from '../restaurants/kitchen-vat.js';
 import {get, withQuery} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {dishName, money, plural} from '../shared/format.js';
@@ -11,7 +12,7 @@ import {failed} from '../shared/states.js';
 import {cashUpPanel, debtsNotice, driversOf, driversPanel, owedByDrivers} from './cash.js';
 import {dayChart, hourChart} from './chart.js';
 import {downloadsPanel} from './downloads.js';
-import {adjustmentsNotice, allEntries, entriesPanel, kindsLabel} from './entries.js';
+import {adjustmentRows, adjustmentsNotice, allEntries, entriesPanel, kindsLabel} from './entries.js';
 import {ordersOf} from './history.js';
 import {METHOD_LABELS} from './methods.js';
 import {faultOf, periodChooser, periodIn, periodName, plusDays, shortDay} from './periods.js';
@@ -24,7 +25,8 @@ export function moneyView({argument: id, query, leaving}) {
   const period = periodIn(query);
   const fault = faultOf(period);
   const choose = chosen => go(address('money', id, chosen.from === today() ? {} : chosen));
-  return [h('h1', {}, 'Money'), periodChooser(period, choose), fault ? notice('bad', h('p', {}, fault)) : report(id, period, leaving)];
+  return [h('h1', {}, 'Money'), unratedNotice(id, leaving), periodChooser(period, choose),
+    fault ? notice('bad', h('p', {}, fault)) : report(id, period, leaving)];
 }
 
 function report(id, period, leaving) {
@@ -78,14 +80,14 @@ function sections({takings, entries, debts}, orders, {id, path, period, leaving,
   const drivers = driversOf(takings, entries);
   const day = entries && {path, day: period.from, read: () => read(path, period, leaving), changed};
   const isEmpty = ledger ? ledger.kinds.length === 0 : takings.orders === 0;
-  const hours = ledger?.hours.length > 0 && hourChart(ledger.hours);
+  const hours = ledger?.hours.length > 0 && hourChart(ledger);
   const vat = ledger && !isEmpty && vatPanel(ledger.totals);
   return [
     headline(takings, period, drivers), debtsNotice(id, debts, period), takings.money && warnings(takings.money), ledger && adjustmentsNotice(ledger, entries, drivers),
     day ? [sideBySide(hours, vat), sideBySide(driversPanel(drivers, day), cashUpPanel(ledger, day))]
       : [sideBySide(ledger && !isEmpty && dayChart(period, ledger.days), hours), sideBySide(vat, driversPanel(drivers, null, ledger && 'To record a hand-in, open its day.'))],
     orders,
-    !isEmpty && sideBySide(ledger ? ledgerPanel(ledger) : takings.money && receivedPanel(takings.money), completedPanel(takings), dishesPanel(takings)),
+    !isEmpty && sideBySide(ledger ? ledgerPanel(ledger, entries) : takings.money && receivedPanel(takings.money), completedPanel(takings), dishesPanel(takings)),
     downloadsPanel(path, period, ledger, leaving),
     ledger && !isEmpty && [!day && daysPanel(id, ledger.days), entriesPanel(path, period, drivers, leaving)],
   ];
@@ -112,14 +114,16 @@ const warnings = ({underWayPence, owedPence, overpaidPence, unpaidPence}) => h('
 
 const TOTAL = {class: 'total'};
 
-const vatPanel = totals => panel('VAT by rate', vatTable(totals, tableRow('Total', ['', totals.taxPence, totals.grossPence], TOTAL)),
+const vatPanel = totals => panel('VAT by rate',
+  vatTable(totals, tableRow('Total', [totals.rates.reduce((pence, {netPence}) => pence + netPence, 0), totals.taxPence, totals.grossPence], TOTAL)),
   totals.unratedPence !== 0 && h('p', {class: 'hint'}, 'Some sales had no VAT rate when they were ordered, so no VAT is counted for them.'));
 
 const group = (id, title, ...rows) => h('tbody', {id}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 2}, title)), rows);
 
 /** The sales add up to the net takings, and so do the payments. */
-const ledgerPanel = ({totals, kinds, ways}) => panel('Sales and payments', h('table', {},
-  h('tbody', {id: 'kinds'}, kinds.filter(each => each.grossPence !== 0).map(each => tableRow(kindsLabel(each.kind), [each.grossPence])),
+const ledgerPanel = ({totals, kinds, ways}, entries) => panel('Sales and payments', h('table', {},
+  h('tbody', {id: 'kinds'}, kinds.flatMap(({kind, grossPence}) => kind === 'ADJUSTMENT' && entries ? adjustmentRows(entries) : [[kindsLabel(kind), grossPence]])
+    .filter(([, pence]) => pence !== 0).map(([label, pence]) => tableRow(label, [pence])),
     tableRow('Net takings', [totals.grossPence], TOTAL)),
   group('ways', 'Payments, less refunds', ways.map(each => tableRow(METHOD_LABELS[each.way], [each.pence])),
     totals.outstandingPence !== 0 && tableRow(totals.outstandingPence > 0 ? 'Unpaid or disputed' : 'Owed to customers', [totals.outstandingPence]))));

@@ -15,8 +15,17 @@ const rate = percent => percent === undefined ? 'Not stated' : `${percent}%`;
 const figure = (text, tag = 'td') => h(tag, {class: 'figure'}, text);
 const sum = (label, pence, attributes) => h('tr', attributes, h('th', {scope: 'row'}, label), figure(money(pence)));
 
+const dishText = line => `${line.quantity} × ${dishName(line)}${line.choices.length > 0 ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
+
+/** An option with a rate of its own gets a row, and takes its price out of the dish's row. */
+function rowsOf({options = [], ...line}) {
+  const choices = line.choices.filter(choice => !options.some(({name}) => name === choice));
+  return [{name: dishText({...line, choices}), vatPercent: line.vatPercent, pence: options.reduce((left, {pence}) => left - pence, line.linePence)},
+    ...options.map(option => ({...option, name: `with ${typed(option.name)}`}))];
+}
+
 export function receiptPaper(receipt, heading = 'h1') {
-  document.documentElement.classList.toggle('long', receipt.lines.length + receipt.refunds.length > ROWS_IN_LARGE_PRINT);
+  document.documentElement.classList.toggle('long', receipt.lines.flatMap(rowsOf).length + receipt.refunds.length > ROWS_IN_LARGE_PRINT);
   return h('article', {class: 'receipt'},
     h(heading, {}, TITLES[receipt.kind]), head(receipt), goods(receipt),
     h('div', {class: 'closing'}, sums(receipt), h('div', {}, vat(receipt), paid(receipt))),
@@ -32,7 +41,7 @@ export function creditNotePaper(note, receipt, back, heading = 'h1') {
       h('p', {}, `For order ${receipt.number}, placed ${fullDate(receipt.placedAt)}`), h('p', {class: 'soft small'}, note.orderId))),
     note.reason && h('p', {class: 'typed'}, 'Reason: ', h('bdi', {}, note.reason)),
     note.lines.length > 0 && h('table', {id: 'goods'}, h('thead', {}, h('tr', {}, h('th', {}, 'Items refunded'))),
-      h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, `${line.quantity} × ${dishName(line)}`))))),
+      h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, dishText(line)))))),
     note.rates.length > 0 && vatTable(note),
     h('table', {id: 'sums'}, h('tbody', {}, note.overpaidPence !== 0 && sum('Overpayment returned, outside VAT', note.overpaidPence),
       sum('Total credited', note.totalPence, {class: 'total'}))),
@@ -60,10 +69,7 @@ function goods({lines, seller}) {
   const hasVat = Boolean(seller.vatNumber);
   return h('table', {id: 'goods'},
     h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), hasVat && figure('VAT rate', 'th'), figure('Price', 'th'))),
-    h('tbody', {}, lines.map(line => h('tr', {},
-      h('td', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`,
-        line.options?.map(option => `, of which ${typed(option.name)} ${money(option.pence)} at ${rate(option.vatPercent)}`)),
-      hasVat && figure(rate(line.vatPercent)), figure(money(line.linePence))))));
+    h('tbody', {}, lines.flatMap(rowsOf).map(row => h('tr', {}, h('td', {}, row.name), hasVat && figure(rate(row.vatPercent)), figure(money(row.pence))))));
 }
 
 const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},

@@ -157,7 +157,7 @@ class WeekOfBooksTest {
       JsonNode receipt = done(stripe.owner().get("/v1/orders/" + order.get("Id") + "/receipt"));
       long vat =
           receipt.path("vat").valueStream().mapToLong(it -> it.path("vatPence").asLong()).sum();
-      assertThat(pence(order.get("VAT (\u00a3)"))).isEqualTo(vat);
+      assertThat(pence(order.get("VAT before refunds (\u00a3)"))).isEqualTo(vat);
       assertThat(order.get("Dishes")).doesNotContain("0 x");
       total += order.get("Status").equals("COMPLETED") ? pence(order.get("Total (\u00a3)")) : 0;
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,7 +47,15 @@ public record CreditNote(
   /**
    * @param line the line's place in the order, from 0
    */
-  public record Line(int line, String name, int quantity) {}
+  public record Line(int line, String name, List<String> choices, int quantity) {
+    private static Line of(int line, QuotedLine sold, int quantity) {
+      return new Line(line, sold.name(), sold.choices(), quantity);
+    }
+  }
+
+  static String numberOf(String orderNumber, int count) {
+    return orderNumber + "-C" + count;
+  }
 
   /** The order's notes, the oldest first. */
   static List<CreditNote> of(OrderLedger ledger, Receipt receipt) {
@@ -78,17 +87,17 @@ public record CreditNote(
     SaleBalance.Credit credit = entered.credit();
     LedgerAmounts amounts = credit.amounts();
     return new CreditNote(
-        receipt.number() + "-C" + entered.number(),
+        numberOf(receipt.number(), entered.number()),
         order.id(),
         entered.refundId(),
         refund == null ? withoutRefund : refund.state(),
-        entered.reverses() == null ? null : receipt.number() + "-C" + entered.reverses(),
+        entered.reverses() == null ? null : numberOf(receipt.number(), entered.reverses()),
         entered.entry().at(),
         entered.entry().day(),
         refund == null ? null : refund.reason(),
         receipt.seller(),
         credit.lines().stream()
-            .map(it -> new Line(it.line(), order.lines().get(it.line()).name(), it.quantity()))
+            .map(it -> Line.of(it.line(), order.lines().get(it.line()), it.quantity()))
             .toList(),
         credit.pence(),
         amounts.taxPence(),

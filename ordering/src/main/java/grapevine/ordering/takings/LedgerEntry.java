@@ -3,6 +3,8 @@ package grapevine.ordering.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * One dated movement in a restaurant's books. Entries are derived from stored rows, so every member
@@ -13,6 +15,7 @@ import grapevine.ordering.Rfc3339;
  * @param day the {@link BusinessDay} on which the entry counts
  * @param orderId null, like the order's number, for cash that is handed in and for adjustments
  * @param refundId null unless the entry is about a refund
+ * @param creditNotes the numbers of those that the entry has caused
  * @param adjustedDay the cashed-up day that an adjustment is for; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -24,8 +27,13 @@ public record LedgerEntry(
     String orderId,
     String orderNumber,
     String refundId,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> creditNotes,
     String adjustedDay,
     LedgerAmounts amounts) {
+
+  public LedgerEntry {
+    creditNotes = creditNotes == null ? List.of() : List.copyOf(creditNotes);
+  }
 
   public enum Kind {
     /** An order as it was placed, once it is completed or its card is charged. */
@@ -58,7 +66,23 @@ public record LedgerEntry(
       String id, Kind kind, long atMillis, String adjustedDay, LedgerAmounts amounts) {
     String day = BusinessDay.at(atMillis).date().toString();
     return new LedgerEntry(
-        id, kind, Rfc3339.ofMillis(atMillis), day, null, null, null, adjustedDay, amounts);
+        id,
+        kind,
+        Rfc3339.ofMillis(atMillis),
+        day,
+        null,
+        null,
+        null,
+        List.of(),
+        adjustedDay,
+        amounts);
+  }
+
+  LedgerEntry withCreditNote(int count) {
+    List<String> numbers = new ArrayList<>(creditNotes);
+    numbers.add(CreditNote.numberOf(orderNumber, count));
+    return new LedgerEntry(
+        id, kind, at, day, orderId, orderNumber, refundId, numbers, adjustedDay, amounts);
   }
 
   public long atMillis() {

@@ -17,7 +17,9 @@ import java.util.TreeMap;
  * @param totals its {@code grossPence} is the net takings: the sales less what was taken back
  * @param ways the payments by method, whoever holds the money
  * @param cashInTillPence cash that was collected at the counter or handed in, less refunds in cash
- * @param drivers those who hold money, in the order of their ids
+ * @param drivers those who hold money or are in an adjustment, in the order of their ids. An
+ *     adjustment moves no debt, so it is not in their amounts
+ * @param deliveries the completed deliveries of each known driver, in the order of their ids
  * @param days those with entries or a cash-up, the oldest first
  * @param hours the hours of the day in which something was sold or taken back, without adjustments
  */
@@ -26,6 +28,7 @@ public record LedgerReport(
     List<LedgerAmounts.Paid> ways,
     long cashInTillPence,
     List<Driver> drivers,
+    List<Deliveries> deliveries,
     List<KindTotal> kinds,
     List<Day> days,
     List<Hour> hours) {
@@ -34,6 +37,7 @@ public record LedgerReport(
   public LedgerReport {
     ways = List.copyOf(ways);
     drivers = List.copyOf(drivers);
+    deliveries = List.copyOf(deliveries);
     kinds = List.copyOf(kinds);
     days = List.copyOf(days);
     hours = List.copyOf(hours);
@@ -50,6 +54,22 @@ public record LedgerReport(
     private static Driver of(String id, String name, long cashPence, long notStatedPence) {
       long wasCash = Math.max(0, Math.min(-cashPence, notStatedPence));
       return new Driver(id, name, cashPence + wasCash, notStatedPence - wasCash);
+    }
+  }
+
+  /**
+   * The orders that one driver has delivered, however they were paid.
+   *
+   * @param name null if the account is not known
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Deliveries(String driverId, String name, int orders, long tipPence) {
+    private Deliveries plus(Deliveries other) {
+      return new Deliveries(driverId, name, orders + other.orders, tipPence + other.tipPence);
+    }
+
+    private Deliveries called(String newName) {
+      return new Deliveries(driverId, newName, orders, tipPence);
     }
   }
 
@@ -88,6 +108,8 @@ public record LedgerReport(
   /** Adds up entries, or the reports of different days. Not thread-safe. */
   static final class Sum {
     private final LedgerAmounts.Sum totals = new LedgerAmounts.Sum();
+    private final LedgerAmounts.Sum unadjusted = new LedgerAmounts.Sum();
+    private final Map<String, Deliveries> deliveries = new TreeMap<>();
     private final Map<String, String> names = new TreeMap<>();
     private final Map<LedgerEntry.Kind, KindTotal> kinds = new EnumMap<>(LedgerEntry.Kind.class);
     private final Map<String, Day> days = new TreeMap<>();
@@ -97,6 +119,12 @@ public record LedgerReport(
       LedgerEntry.Kind kind = entry.kind();
       long grossPence = entry.amounts().grossPence();
       totals.add(entry.amounts(), 1);
+      if (kind != LedgerEntry.Kind.ADJUSTMENT) {
+        entry
+            .amounts()
+            .payments()
+            .forEach(paid -> unadjusted.pay(paid.way(), paid.driverId(), paid.pence()));
+      }
       KindTotal one = new KindTotal(kind, 1, grossPence, entry.amounts().paidPence());
       kinds.merge(kind, one, KindTotal::plus);
       int sales = kind == LedgerEntry.Kind.SALE ? 1 : 0;
@@ -109,11 +137,24 @@ public record LedgerReport(
 
     Sum add(LedgerReport other) {
       totals.add(other.totals, 1);
-      other.drivers.forEach(driver -> name(driver.id, driver.name));
+      for (Driver driver : other.drivers) {
+        name(driver.id, driver.name);
+        unadjusted.pay(ReportedPaymentMethod.CASH, driver.id, driver.owesPence);
+        unadjusted.pay(ReportedPaymentMethod.AT_DOOR, driver.id, driver.notStatedPence);
+      }
+      other.deliveries.forEach(this::add);
       other.kinds.forEach(total -> kinds.merge(total.kind, total, KindTotal::plus));
       other.days.forEach(day -> days.put(day.day, day));
       other.hours.forEach(hour -> hours.merge(hour.hour, hour, Hour::plus));
       return this;
+    }
+
+    void add(Deliveries made) {
+      if (deliveries.containsKey(made.driverId)
+          || deliveries.size() < MoneyReceivedReport.DRIVERS_MAX) {
+        deliveries.merge(made.driverId, made, Deliveries::plus);
+        name(made.driverId, made.name);
+      }
     }
 
     void name(String driverId, String name) {
@@ -137,8 +178,7 @@ public record LedgerReport(
       return this;
     }
 
-    LedgerReport report() {
-      LedgerAmounts amounts = totals.amounts();
+    private List<Driver> holders(LedgerAmounts amounts) {
       Map<String, long[]> held = new TreeMap<>();
       for (LedgerAmounts.Paid paid : amounts.payments()) {
         if (paid.driverId() != null && paid.way() != ReportedPaymentMethod.CARD_AT_DOOR) {
@@ -149,11 +189,21 @@ public record LedgerReport(
       List<Driver> drivers = new ArrayList<>();
       held.forEach((id, pence) -> drivers.add(Driver.of(id, names.get(id), pence[0], pence[1])));
       drivers.removeIf(driver -> driver.owesPence == 0 && driver.notStatedPence == 0);
+      return drivers;
+    }
+
+    LedgerReport report() {
+      LedgerAmounts amounts = totals.amounts();
+      Map<String, Driver> drivers = new TreeMap<>();
+      // Readers of an adjustment need the name of its driver, who may owe nothing.
+      holders(amounts).forEach(it -> drivers.put(it.id, new Driver(it.id, it.name, 0, 0)));
+      holders(unadjusted.amounts()).forEach(it -> drivers.put(it.id, it));
       return new LedgerReport(
           amounts,
           amounts.withoutDrivers().payments(),
           amounts.heldBy(null, ReportedPaymentMethod.CASH),
-          drivers,
+          List.copyOf(drivers.values()),
+          deliveries.values().stream().map(it -> it.called(names.get(it.driverId))).toList(),
           List.copyOf(kinds.values()),
           List.copyOf(days.values()),
           List.copyOf(hours.values()));

@@ -293,6 +293,7 @@ public final class OrderLedger {
     EnteredCredit entered =
         new EnteredCredit(credits.size() + 1, cause, credit, refundId, reverses);
     credits.add(entered);
+    entries.replaceAll(it -> it.id().equals(cause.id()) ? it.withCreditNote(entered.number) : it);
     return entered;
   }
 
@@ -328,6 +329,7 @@ public final class OrderLedger {
             orderId,
             OrderNumber.of(orderId),
             isRefund ? item.id() : null,
+            List.of(),
             null,
             amounts);
     if (kind == Kind.SALE || !amounts.equals(LedgerAmounts.ZERO)) {

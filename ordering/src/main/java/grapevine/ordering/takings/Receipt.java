@@ -245,6 +245,6 @@ public record Receipt(
     }
     return first.followsFood() == null
         ? "The " + fee + " bears " + first.rate() + "."
-        : "The " + fee + " bears the rates of the dishes, in proportion to their prices.";
+        : "The " + fee + " is split between the VAT rates of the dishes, by price.";
   }
 }

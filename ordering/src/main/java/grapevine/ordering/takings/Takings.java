@@ -206,6 +206,9 @@ public record Takings(
       addServiceFees(order.serviceFeePence());
       discountPence += order.discountPence();
       count(order.service(), 1, order.totalPence());
+      if (order.service() == FulfilmentType.DELIVERY && order.courier() != null) {
+        ledger.add(new LedgerReport.Deliveries(order.courier(), null, 1, order.tipPence()));
+      }
       order.lines().stream()
           .filter(line -> line.quantity() > 0)
           .forEach(line -> count(Dish.of(line)));

@@ -34,7 +34,10 @@ public final class TakingsCache {
   private static int bytesOf(Takings day) {
     LedgerReport ledger = day.ledger();
     int ofLedger =
-        ledger.totals().payments().size() + ledger.kinds().size() + ledger.hours().size();
+        ledger.totals().payments().size()
+            + ledger.deliveries().size()
+            + ledger.kinds().size()
+            + ledger.hours().size();
     return LINE_BYTES * (day.dishes().size() + day.money().drivers().size() + ofLedger);
   }
 

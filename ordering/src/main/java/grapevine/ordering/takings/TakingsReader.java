@@ -142,6 +142,9 @@ public record TakingsReader(
     for (LedgerReport.Driver driver : takings.ledger().drivers()) {
       ledger.name(driver.id(), nameOf(driver.id()));
     }
+    for (LedgerReport.Deliveries made : takings.ledger().deliveries()) {
+      ledger.name(made.driverId(), nameOf(made.driverId()));
+    }
     return takings.with(takings.dishes(), takings.money().with(named), ledger.report());
   }
 

@@ -70,6 +70,7 @@ class LedgerCheckerTest {
         "order",
         "1",
         null,
+        List.of(),
         null,
         amounts);
   }

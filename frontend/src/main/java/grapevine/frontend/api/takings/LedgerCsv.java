@@ -25,7 +25,14 @@ final class LedgerCsv {
   private static final List<String> BEFORE_AMOUNTS =
       List.of("Day", "Time (London)", "Kind", "Order");
   private static final List<String> AFTER_AMOUNTS =
-      List.of("Driver", "Driver id", "Adjusted day", "Entry id", "Order id", "Refund id");
+      List.of(
+          "Driver",
+          "Driver id",
+          "Adjusted day",
+          "Entry id",
+          "Order id",
+          "Refund id",
+          "Credit note");
 
   /**
    * The cells of one row under {@link #AMOUNTS}.
@@ -81,7 +88,8 @@ final class LedgerCsv {
               entry.adjustedDay(),
               entry.id(),
               entry.orderId(),
-              entry.refundId());
+              entry.refundId(),
+              String.join(", ", entry.creditNotes()));
       file.add(joined(before, part.cells, after));
     }
   }

@@ -55,9 +55,9 @@ final class OrdersCsv {
           "Not paid (\u00a3)",
           "Driver",
           "Currency",
-          "VAT (\u00a3)",
+          "VAT before refunds (\u00a3)",
           "No stated rate (\u00a3)",
-          "VAT by rate");
+          "VAT by rate before refunds");
 
   private static final int AREA_DIGITS = 5;
 

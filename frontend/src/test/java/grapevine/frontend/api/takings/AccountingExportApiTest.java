@@ -89,6 +89,17 @@ class AccountingExportApiTest {
   }
 
   @Test
+  void a_refund_has_the_number_of_its_credit_note() throws IOException {
+    String id = completed(shop.basket(pie));
+    refundOnFriday(id, "'pence':100");
+
+    String number =
+        done(owner().get("/v1/orders/" + id + "/credit-notes")).at("/items/0/number").asText();
+    assertThat(cells("/ledger/export" + WEEK, "Kind", "Credit note"))
+        .containsExactly("SALE|", "PAYMENT|", "REFUND|" + number, "REFUND|" + number);
+  }
+
+  @Test
   void a_sale_that_a_voucher_pays_in_full_has_a_row() throws IOException {
     shop.issueVoucher("FREE", 310, 1, 1);
     completed(shop.basket(salad).put("voucher", "FREE"));
@@ -128,9 +139,9 @@ class AccountingExportApiTest {
                 "/orders/export",
                 "Dishes",
                 "Currency",
-                "VAT (\u00a3)",
+                "VAT before refunds (\u00a3)",
                 "No stated rate (\u00a3)",
-                "VAT by rate"))
+                "VAT by rate before refunds"))
         .containsExactlyInAnyOrder(
             "1 x Pie, 1 x Salad|GBP|2.00|0.00|"
                 + "20%: 12.00 gross, 10.00 net, 2.00 VAT; 0%: 3.10 gross, 3.10 net, 0.00 VAT",

@@ -379,6 +379,31 @@ class LedgerApiTest {
   }
 
   @Test
+  void cash_that_is_handed_in_after_the_cash_up_is_owed_in_no_period() {
+    deliver("cat");
+    done(post("/cash-ups", "{'day':'" + MONDAY + "'}"));
+    done(post("/hand-ins", "{'driverId':'cat','pence':2500}"));
+
+    assertThat(drivers("2027-01-05&to=" + MONDAY)).containsExactly("cat 20");
+    assertThat(drivers(TUESDAY)).containsExactly("cat 0");
+    assertThat(drivers(WEEK)).containsExactly("cat 20");
+    assertThat(ledger(MONDAY).path("cashInTillPence").asLong()).isZero();
+  }
+
+  @Test
+  void a_drivers_deliveries_and_tips_add_up_over_days() {
+    for (String day : List.of(TUESDAY, FRIDAY)) {
+      goTo(day);
+      String id = ready(twoPies().put("service", "DELIVERY").put("tipPence", 150));
+      courier("cat").work(id, "claim", "pick-up", "deliver");
+      collected(shop.basket(salad).put("tipPence", 50));
+    }
+
+    assertThat(rows(ledger(WEEK).path("deliveries"), "name", "orders", "tipPence"))
+        .containsExactly("cat 2 300");
+  }
+
+  @Test
   void nobody_owes_cash_for_an_order_from_before_hand_ins_could_be_recorded() {
     frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
     deliver("cat");

@@ -61,6 +61,8 @@ class MoneyTakenApiTest {
     assertThat(ways(takings))
         .containsExactly("CASH 2 4070", "CARD_AT_DOOR 1 2035", "AT_DOOR 1 2035", "ONLINE 1 2035");
     assertThat(drivers(takings)).containsExactly("cat 4070 2035 0", "dan 0 0 2035");
+    assertThat(rows(takings.at("/ledger/deliveries"), "name", "orders"))
+        .containsExactly("cat 3", "dan 1", "eve 1");
     assertThat(export())
         .contains("By telephone,Cash (\u00a3),")
         .contains(

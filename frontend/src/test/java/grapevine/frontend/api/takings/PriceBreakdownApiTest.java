@@ -53,7 +53,7 @@ class PriceBreakdownApiTest {
     JsonNode receipt = delivered(mixed);
     assertThat(receipt.path("kind").asText()).isEqualTo("VAT_RECEIPT");
     assertThat(receipt.path("notes").toString())
-        .contains("delivery fee bears the rates of the dishes", "tip is outside")
+        .contains("delivery fee is split between the VAT rates of the dishes", "tip is outside")
         .doesNotContain("No rate");
   }
 

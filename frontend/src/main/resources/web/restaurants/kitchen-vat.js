@@ -39,7 +39,7 @@ export async function vatView({argument: id, leaving}) {
   return [h('h1', {}, 'VAT'), saving({
     id: 'vat', label: 'Save VAT',
     fields: () => ({'/number': number, '/name': name, '/address': address, '/rates/0/firstDay': form.firstDay}),
-    read: () => form.isValid() ? {number: number.input.value, name: name.input.value, address: address.input.value, ...form.read()} : null,
+    read: () => form.checkFirstDay() ? {number: number.input.value, name: name.input.value, address: address.input.value, ...form.read()} : null,
     save: async (wanted, key) => {
       const saved = await put(path, wanted, {key});
       form = new RatesForm(saved);
@@ -97,7 +97,7 @@ class RatesForm {
     this.showChoices();
   }
 
-  isValid() {
+  checkFirstDay() {
     // A date that is only half typed reads as blank, which would apply the rates at once.
     const isBad = this.firstDay.input.validity.badInput;
     this.firstDay.say(isBad ? 'Enter the whole date, or clear it.' : '');

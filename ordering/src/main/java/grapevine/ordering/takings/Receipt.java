@@ -233,8 +233,7 @@ public record Receipt(
     MoneyReceivedReport money = MoneyReceivedReport.of(order);
     long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
     if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
-      notes.add(
-          "The VAT is that of the total before refunds. A credit note shows the VAT of each refund.");
+      notes.add("The VAT is that of the total before refunds. This is not a credit note.");
     }
   }
 

@@ -50,7 +50,8 @@ record StripeOperationHandlers(Ledger ledger, String baseUrl) {
   private Payment.Terms terms(FormParameters form) {
     form.oneOf("mode", List.of("payment"));
     String managed = "managed_payments[enabled]";
-    if (form.has(managed) && !ledger.isManagedPaymentsUnknown()
+    boolean isStated = form.has(managed) && !ledger.isManagedPaymentsUnknown();
+    if (isStated
         ? form.oneOf(managed, List.of("true", "false")).equals("true")
         : ledger.hasManagedPayments()) {
       throw StripeApiException.invalid(

@@ -6,7 +6,7 @@
   <artifactId>client</artifactId>
   <name>Grapevine client</name>
   <description>The terminal client</description>
-  <properties><test.jvms>2</test.jvms></properties>
+  <properties><test.jvms>3</test.jvms></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId></dependency>

@@ -6,6 +6,8 @@
   <artifactId>frontend</artifactId>
   <name>Grapevine frontend</name>
   <description>The front end's process: public API, links to replica managers</description>
+  <!-- The client's tests wait for these, so they get a larger share of the cores. -->
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId></dependency>

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * API. It is here because the client is built last. The simulator has its own, so that its tests
  * can run beside these.
  */
+@Tag("slow")
 class ModuleBoundariesTest {
   private static final JavaClasses GRAPEVINE =
       new ClassFileImporter()

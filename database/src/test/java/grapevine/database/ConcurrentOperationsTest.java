@@ -162,6 +162,7 @@ class ConcurrentOperationsTest {
 
   /** The tests of all pairs rely on this when they execute the earlier records only once. */
   @Test
+  @Tag("slow")
   void a_copy_goes_on_like_its_original() {
     for (long seed = 1; seed <= SEEDS_OF_COPIES; seed++) {
       GeneratedRecords records = new GeneratedRecords(new SplittableRandom(seed));

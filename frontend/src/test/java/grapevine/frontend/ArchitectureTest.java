@@ -13,9 +13,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which part of the front end may use which. */
+@Tag("slow")
 class ArchitectureTest {
   private static final String API = "grapevine.frontend.api";
 

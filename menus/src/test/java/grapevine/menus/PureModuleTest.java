@@ -11,9 +11,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.common.Json;
 import java.io.File;
 import java.time.Clock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The module does no I/O, so an uploaded file cannot reach the disk or the network. */
+@Tag("slow")
 class PureModuleTest {
   private static final JavaClasses MENUS =
       new ClassFileImporter()

@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The core is pure: rules of the architecture that the compiler cannot check. */
+@Tag("slow")
 class ArchitectureTest {
   private static final JavaClasses PROTOCOL =
       new ClassFileImporter()

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules for all that a replica manager's process has besides the protocol and the ordering. */
+@Tag("slow")
 class ArchitectureTest {
   private static final JavaClasses HOST =
       ArchConfiguration.withThreadLocalScope(ArchitectureTest::importHost);

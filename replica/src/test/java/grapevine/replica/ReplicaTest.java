@@ -23,6 +23,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class ReplicaTest {
   }
 
   @Test
+  @Tag("slow")
   void one_is_stopped_and_restarted_under_load_and_all_end_equal() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       TestFrontEnd steady = cluster.link("rm1");

@@ -12,9 +12,11 @@ import java.util.IdentityHashMap;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Forbids everything that could make two runs of one seed differ, and says what may use what. */
+@Tag("slow")
 class ArchitectureTest {
   private static final JavaClasses SIMULATOR =
       new ClassFileImporter()

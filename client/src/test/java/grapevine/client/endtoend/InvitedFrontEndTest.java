@@ -8,11 +8,13 @@ import grapevine.client.ClientFixture;
 import grapevine.common.security.ClusterKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The invitation commands, which let a front end run without the cluster key. */
+@Tag("slow")
 class InvitedFrontEndTest {
 
   @TempDir private Path folder;

@@ -155,6 +155,7 @@ class RefreshRoundsTest {
   }
 
   @Test
+  @Tag("slow")
   void kitchens_with_long_lists_do_not_keep_a_customer_waiting() {
     List<String> kitchens = List.of("r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8", "r9");
     for (String kitchen : kitchens) {

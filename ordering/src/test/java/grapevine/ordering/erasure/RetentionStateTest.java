@@ -15,6 +15,7 @@ import grapevine.ordering.erasure.Erasure.Stage;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -214,6 +215,7 @@ class RetentionStateTest {
   }
 
   @Test
+  @Tag("slow")
   void restarts_repeat_no_step_and_steps_are_not_confirmed_one_by_one() throws Exception {
     old(8 * EraseRows.ROWS_MAX);
     keep(13);
@@ -247,6 +249,7 @@ class RetentionStateTest {
   }
 
   @Test
+  @Tag("slow")
   void a_search_after_a_restart_reads_only_what_is_new_or_due() throws Exception {
     members.finished("Ann", "g-ann", OLD);
     for (int i = 0; i < ErasureRowFinder.BLOCK * ErasureRowFinder.BLOCKS_MAX; i++) {

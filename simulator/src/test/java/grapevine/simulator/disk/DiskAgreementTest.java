@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does the same random operations on both kinds of disk, which must behave the same. */
+@Tag("slow")
 class DiskAgreementTest {
   private static final int STEPS = 400;
   private static final int KEYS = 40;

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import okhttp3.Request;
 import okhttp3.Response;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,6 +32,7 @@ class PersonalDataApiTest {
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
 
   @Test
+  @Tag("slow")
   void an_export_has_all_of_5000_orders_and_of_a_thread_that_is_longer_than_a_page()
       throws IOException {
     String session = frontEnd.bearer("ann", Role.CUSTOMER);

@@ -5,6 +5,7 @@ import static grapevine.client.endtoend.Polling.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEndFailover;
 import grapevine.api.internal.SessionFile;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.imageio.ImageIO;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
@@ -35,8 +37,10 @@ final class OldReleaseUser {
   private final String name;
   private final String password;
   private final Path sessionFile;
+  private final SessionFile session;
   private final FrontEndFailover frontEnds;
   private final TreeMap<String, JsonNode> saw = new TreeMap<>();
+  private AtomicReference<String> newestToken = new AtomicReference<>();
 
   /**
    * @param password null for a guest
@@ -46,10 +50,11 @@ final class OldReleaseUser {
     this.name = name;
     this.password = password;
     this.sessionFile = folder.resolve(name + ".json");
+    this.session = new SessionFile(sessionFile, notice -> {});
     this.frontEnds =
         new FrontEndFailover(
             List.of(HttpUrl.get(frontEnd)),
-            new SessionFile(sessionFile, notice -> {}),
+            session,
             Polling.PATIENCE,
             notice -> {},
             FrontEndFailover.SILENT,
@@ -72,10 +77,29 @@ final class OldReleaseUser {
   /** The password, session and answers of this user, without the login. */
   ObjectNode kept() throws IOException {
     ObjectNode kept = Json.mapper().createObjectNode().put("password", password);
-    ObjectNode session = (ObjectNode) Json.mapper().readTree(Files.readString(sessionFile));
-    kept.set("session", session.putNull("login"));
+    ObjectNode stored = (ObjectNode) Json.mapper().readTree(Files.readString(sessionFile));
+    kept.set("session", stored.putNull("login"));
     kept.set("saw", Json.mapper().valueToTree(saw));
     return kept;
+  }
+
+  /**
+   * From now on, the two users share one causal token, so that each sees what the other has just
+   * done. With tokens of their own, a replica manager that is behind could answer.
+   */
+  OldReleaseUser following(OldReleaseUser other) {
+    newestToken = other.newestToken;
+    return this;
+  }
+
+  private Answer send(Call call) {
+    String token = newestToken.get();
+    if (token != null) {
+      session.replace(session.session().withCausalToken(token));
+    }
+    Answer answer = frontEnds.send(call);
+    newestToken.set(session.session().causalToken());
+    return answer;
   }
 
   void signUp(String role, String credential) {
@@ -83,13 +107,14 @@ final class OldReleaseUser {
     if (role != null) {
       body.put("role", role);
     }
-    frontEnds.send(new Call("POST", "/v1/accounts", body, key(), credential, null, false));
+    send(new Call("POST", "/v1/accounts", body, key(), credential, null, false));
     logIn();
   }
 
   private void logIn() {
     if (password != null) {
       frontEnds.logIn(name, password);
+      newestToken.set(session.session().causalToken());
     }
   }
 
@@ -104,11 +129,11 @@ final class OldReleaseUser {
   }
 
   JsonNode get(String path) {
-    return frontEnds.send(Call.get(path)).json();
+    return send(Call.get(path)).json();
   }
 
   JsonNode post(String path, String json) {
-    return frontEnds.send(Call.write(path, tree(json), key())).json();
+    return send(Call.write(path, tree(json), key())).json();
   }
 
   /** Waits until the erasure of this answer is complete. */
@@ -118,14 +143,13 @@ final class OldReleaseUser {
   }
 
   void put(String path, String json) {
-    frontEnds.send(new Call("PUT", path, tree(json), key(), null, null, false));
+    send(new Call("PUT", path, tree(json), key(), null, null, false));
   }
 
   /** Uploads a photo of one colour for the restaurant at this path, and returns its picture. */
   String upload(String restaurant, int colour) {
     RequestBody file = RequestBody.create(picture(colour), MediaType.get("image/png"));
-    return frontEnds
-        .send(new Call("POST", restaurant + "/photos", null, key(), null, file, false))
+    return send(new Call("POST", restaurant + "/photos", null, key(), null, file, false))
         .json()
         .path("picture")
         .asText();
@@ -152,7 +176,7 @@ final class OldReleaseUser {
   }
 
   void delete(String path) {
-    frontEnds.send(new Call("DELETE", path, null, key(), null, null, false));
+    send(new Call("DELETE", path, null, key(), null, null, false));
   }
 
   private static JsonNode tree(String json) {

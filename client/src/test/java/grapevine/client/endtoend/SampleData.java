@@ -41,17 +41,17 @@ final class SampleData {
     this.frontEnd = frontEnd;
     this.folder = folder;
     this.credential = credential;
+    guest = new OldReleaseUser("guest", null, frontEnd, folder);
     boss = account("boss", "OPERATOR");
     vine = account("vine", "RESTAURANT");
     rider = account("rider", "COURIER");
     slow = account("slow", "COURIER");
     ann = account("Ann Lee", null);
-    guest = new OldReleaseUser("guest", null, frontEnd, folder);
     residents.put("guest", guest);
   }
 
   private OldReleaseUser account(String name, String role) {
-    OldReleaseUser resident = new OldReleaseUser(name, PASSWORD, frontEnd, folder);
+    OldReleaseUser resident = new OldReleaseUser(name, PASSWORD, frontEnd, folder).following(guest);
     resident.signUp(role, credential);
     residents.put(name, resident);
     return resident;
@@ -117,7 +117,7 @@ final class SampleData {
    * the stored orders.
    */
   private void eraseGuest() {
-    OldReleaseUser leaver = new OldReleaseUser("leaver", null, frontEnd, folder);
+    OldReleaseUser leaver = new OldReleaseUser("leaver", null, frontEnd, folder).following(guest);
     String collected = order(leaver, 1, "COLLECTION", null);
     List.of("accept", "prepare", "ready", "collect").forEach(word -> move(vine, collected, word));
     JsonNode asked = leaver.post("/v1/erasures", "{}");

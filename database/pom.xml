@@ -6,6 +6,8 @@
   <artifactId>database</artifactId>
   <name>Grapevine database</name>
   <description>SQLite: the replicated value, the update log; the built-in catalogue</description>
+  <!-- The tests of the replica manager wait for these, so they get a larger share of the cores. -->
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>

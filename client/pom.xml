@@ -39,4 +39,11 @@
         </executions></plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <!-- The slow tests start processes, and share the cores with the simulator's seeds. -->
+      <properties><test.jvms>2</test.jvms></properties>
+    </profile>
+  </profiles>
 </project>

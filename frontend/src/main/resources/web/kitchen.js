@@ -23,9 +23,10 @@ import {termsView} from './restaurants/kitchen-terms.js';
 import {vatView} from './restaurants/kitchen-vat.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {button, field, fill, h, notice, submitted} from './shared/dom.js';
+import {button, field, h, notice, submitted} from './shared/dom.js';
 import {word} from './shared/format.js';
 import {openingOf} from './shared/opening.js';
+import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
 import {shopView} from './shops/kitchen-shop.js';
@@ -35,26 +36,30 @@ import {vouchersView} from './vouchers/vouchers.js';
 import {webhooksView} from './webhooks/webhooks.js';
 
 const main = document.getElementById('main');
-/** The views of one restaurant, with the permission that each needs. A view has a tab, or is part of one that has. */
+/** The views of one restaurant, with the permission that each needs. A view is a tab of one of the five places, or part of such a view. */
 const VIEWS = new Map([
-  ['inbox', {tab: 'Orders', needs: 'COOK', show: withCasesNotice(inboxView)}],
-  ['telephone', {tab: 'Telephone', needs: 'COOK', show: telephoneView}],
-  ['ledger', {tab: 'History', needs: 'COOK', show: historyView}],
-  ['money', {tab: 'Money', needs: 'MANAGE', show: moneyView}],
-  ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
+  ['inbox', {place: 'Orders', tab: 'Live orders', needs: 'COOK', show: withCasesNotice(inboxView)}],
+  ['telephone', {place: 'Orders', tab: 'Telephone', needs: 'COOK', show: telephoneView}],
+  ['ledger', {place: 'Orders', tab: 'History', needs: 'COOK', show: historyView}],
+  ['reviews', {place: 'Orders', tab: 'Reviews', needs: 'COOK', show: reviewsView}],
+
+  ['menu', {place: 'Menu', tab: 'Dishes', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['photos', {partOf: 'menu', needs: 'MANAGE', show: photosView}],
-  ['shop', {tab: 'Shop', needs: 'MANAGE', show: shopView}],
-  ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
-  ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
-  ['payments', {tab: 'Payments', needs: 'MANAGE', show: withCases(paymentsView)}],
-  ['vouchers', {tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
-  ['reviews', {tab: 'Reviews', needs: 'COOK', show: reviewsView}],
-  ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
-  ['vat', {tab: 'VAT', needs: 'MANAGE', show: vatView}],
-  ['staff', {tab: 'Staff', needs: 'OWN', show: staffView}],
-  ['webhooks', {tab: 'Webhooks', needs: 'OWN', show: webhooksView}],
+
+  ['vouchers', {place: 'Offers', tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
+
+  ['money', {place: 'Money', tab: 'Takings', needs: 'MANAGE', show: moneyView}],
+  ['payments', {place: 'Money', tab: 'Payments', needs: 'MANAGE', show: withCases(paymentsView)}],
+  ['vat', {place: 'Money', tab: 'VAT', needs: 'MANAGE', show: vatView}],
+
+  ['hours', {place: 'Settings', tab: 'Hours', needs: 'COOK', show: allHours}],
+  ['terms', {place: 'Settings', tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
+  ['shop', {place: 'Settings', tab: 'Shop', needs: 'MANAGE', show: shopView}],
+  ['profile', {place: 'Settings', tab: 'Profile', needs: 'MANAGE', show: profileView}],
+  ['staff', {place: 'Settings', tab: 'Staff', needs: 'OWN', show: staffView}],
+  ['webhooks', {place: 'Settings', tab: 'Webhooks', needs: 'OWN', show: webhooksView}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
@@ -81,9 +86,6 @@ async function startView({name, again, leaving}) {
   return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again),
     me.role === 'OPERATOR' && (isOnlyOne ? h('p', {}, toOffice()) : [h('h2', {}, 'Operator access'), byId()])];
 }
-
-/** Without an answer, the user chooses the restaurant as in a marketplace. */
-const runsOneRestaurant = () => get('/v1/settings').then(({business}) => business === 'ONE_RESTAURANT', () => false);
 
 const toOffice = () => h('a', {href: '/office'}, 'Go to the office');
 
@@ -127,13 +129,14 @@ function byId() {
     id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'), toOffice()));
 }
 
-/** Shows the tabs of the current restaurant, and follows its orders. */
+/** Shows the places of the current restaurant, and follows its orders. */
 function links() {
   const {name, argument: id} = place();
   const isAt = VIEWS.has(name) && may('COOK', id);
   const here = VIEWS.get(name)?.partOf ?? name;
-  fill(document.getElementById('views'), isAt && [...VIEWS].filter(([, {tab, needs}]) => tab && may(needs, id)).map(([view, {tab}]) =>
-    h('a', {href: address(view, id), 'aria-current': view === here ? 'page' : null}, tab)));
+  const tabs = [...VIEWS].filter(([, {tab, needs}]) => tab && may(needs, id)).map(([view, each]) => ({...each, href: address(view, id), isCurrent: view === here}));
+  const office = account()?.role === 'OPERATOR' ? [{place: 'Settings', tab: 'Site settings', href: `/office${address('settings')}`}] : [];
+  showPlaces(isAt ? [...tabs, ...office] : []);
   document.getElementById('account-link').hidden = !account();
   main.classList.toggle('whole', isAt && name === 'inbox');
   if (VIEWS.has(name) || !account()) {

@@ -16,15 +16,31 @@ import {settingsView} from './office/settings.js';
 import {dishView} from './restaurants/kitchen-dish.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {button, fill, h, notice} from './shared/dom.js';
+import {button, h, notice} from './shared/dom.js';
 import {clock} from './shared/format.js';
+import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {address, go, place, start} from './shared/router.js';
 import {vouchersPanel} from './vouchers/vouchers.js';
 import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
-const TABS = [['', 'Today'], ['find', 'Search'], ['money', 'Payments'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'],
-  ['webhooks', 'Webhooks'], ['mail', 'Email'], ['erasures', 'Erasures'], ['record', 'Audit log'], ['settings', 'Settings']];
+const TABS = [
+  {view: '', place: 'Today'},
+  {view: 'find', place: 'Search'},
+  {view: 'couriers', place: 'People', tab: 'Couriers', only: 'MARKETPLACE'},
+  {view: 'invite', place: 'People', tab: 'Invite', only: 'MARKETPLACE'},
+  {view: 'money', place: 'Money', tab: 'Payments'},
+  {view: 'vouchers', place: 'Money', tab: 'Vouchers', only: 'MARKETPLACE'},
+  {view: 'settings', place: 'Settings', tab: 'Site'},
+  {view: 'mail', place: 'Settings', tab: 'Email'},
+  {view: 'invite', place: 'Settings', tab: 'Operators', only: 'ONE_RESTAURANT'},
+  {view: 'webhooks', place: 'Settings', tab: 'Webhooks'},
+  {view: 'erasures', place: 'Settings', tab: 'Erasures'},
+  {view: 'record', place: 'Settings', tab: 'Audit log'},
+  {href: '/kitchen', place: 'Kitchen'},
+];
+/** The set-up shows no links, so that a new owner sees one step at a time. */
+const SET_UP = ['set-up', 'dish', 'file', 'menu'];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -46,16 +62,17 @@ async function todayView({again, leaving}) {
     h('h1', {}, 'Office'), whoIsIn(again), setUp, !settings.demo && retentionHint(settings), moneyNotices(leaving), searchBox(),
     h('p', {class: 'actions'}, button('Refresh', again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update automatically.`)),
-    h('div', {class: 'columns'}, stuckOrders(leaving), couriers(['WAITING'], leaving)),
+    h('div', {class: 'columns'}, stuckOrders(leaving), settings.business !== 'ONE_RESTAURANT' && couriers(['WAITING'], leaving)),
   ];
 }
 
 const vouchersView = async ({leaving}) => [h('h1', {}, 'Vouchers'), await vouchersPanel('/v1/vouchers', leaving)];
 
-function links() {
-  fill(document.getElementById('views'), isOperator() && [
-    TABS.map(([view, label]) => h('a', {href: address(view), 'aria-current': view === place().name ? 'page' : null}, label)),
-    h('a', {href: '/kitchen'}, 'Kitchen')]);
+async function links() {
+  const hasLinks = () => isOperator() && !SET_UP.includes(place().name);
+  const business = hasLinks() && await runsOneRestaurant() ? 'ONE_RESTAURANT' : 'MARKETPLACE';
+  showPlaces(TABS.filter(({only = business}) => hasLinks() && only === business)
+    .map(each => ({href: address(each.view), ...each, isCurrent: each.view === place().name})));
 }
 
 const VIEWS = {

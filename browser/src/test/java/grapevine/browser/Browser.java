@@ -41,6 +41,7 @@ import org.openqa.selenium.logging.LogType;
  */
 final class Browser implements AutoCloseable {
   static final Dimension PHONE = new Dimension(390, 844);
+  static final Dimension TABLET = new Dimension(1024, 768);
   static final Dimension DESK = new Dimension(1280, 900);
 
   /** A name for 127.0.0.1 that the browser does not trust, like an address in a local network. */

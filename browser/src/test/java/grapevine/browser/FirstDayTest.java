@@ -41,7 +41,7 @@ class FirstDayTest {
 
     customer.awaitText("#status", "Completed");
     owner.awaitGone(Workers.card(order));
-    owner.click("#views a[href*=money]");
+    Workers.open(owner, "Money");
     // The day may have ended since the order was placed.
     owner.click("//button[.='Last 7 days']");
     owner.awaitText(".headline", "1 completed order");
@@ -101,7 +101,7 @@ class FirstDayTest {
     owner.run("scrollTo(0, 0)");
     owner.awaitText("#sound", "Sound is on");
     owner.picture("owners-staff");
-    owner.click("#views a[href*=inbox]");
+    Workers.open(owner, "Orders");
     owner.awaitText("#live", "Live");
   }
 

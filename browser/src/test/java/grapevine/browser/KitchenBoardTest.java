@@ -156,7 +156,7 @@ class KitchenBoardTest {
             + " static permission = 'granted';"
             + " constructor(text) { super(); window.notes.push(text); } };"
             + " Object.defineProperty(document, 'hidden', {get: () => true});");
-    browser.click("#views a[href*=menu]");
+    Workers.open(browser, "Menu");
     browser.find(".dishes");
     Workers.order(home, customer);
     browser.awaitText("#calling", "New order");

@@ -138,7 +138,7 @@ class KitchenReadyTest {
           ? Promise.reject(new TypeError('cut')) : real(url, options);
         """);
     openBoard(home);
-    browser.click("#views a[href*=menu]");
+    Workers.open(browser, "Menu");
     browser.run("sessionStorage.cut = 'yes'");
     browser.driver().navigate().refresh();
     browser.awaitText("#silent", "Order alerts are not working: this page is not receiving orders");

@@ -72,7 +72,7 @@ class OfficePageTest {
         "{\"name\":\"Cy Rider\",\"password\":\"%s\",\"role\":\"COURIER\"}"
             .formatted(Workers.PASSWORD));
     String[] courier = Workers.session(home, "Cy Rider");
-    browser.click("#views a[href='#/couriers']");
+    Workers.open(browser, "People");
     browser.click("#waiting [data-do=approve]");
     browser.awaitText("#waiting", "Cy Rider can take public deliveries.");
     browser.awaitText("#waiting", "No couriers.");
@@ -114,7 +114,7 @@ class OfficePageTest {
 
   @Test
   void a_withdrawn_invitation_does_not_work_and_is_in_the_audit_log() {
-    browser.click("#views a[href='#/invite']");
+    Workers.open(browser, "People", "Invite");
     browser.click("#invite-owner button");
     String link = link();
     browser.click("[data-invitation='" + OneTimeLink.idOf(link.split("#", 2)[1]) + "'] button");
@@ -128,13 +128,13 @@ class OfficePageTest {
 
   @Test
   void an_invited_operator_changes_the_service_fee() {
-    browser.click("#views a[href='#/invite']");
+    Workers.open(browser, "People", "Invite");
     browser.click("#invite-operator button");
     browser.visit(link());
     browser.type("#name", "Second");
     browser.type("#password", Workers.PASSWORD);
     browser.click("#save-join");
-    browser.click("#views a[href='#/settings']");
+    Workers.open(browser, "Settings");
 
     browser.type("#fee-least", "3");
     browser.click("#save-settings");
@@ -157,7 +157,7 @@ class OfficePageTest {
 
   @Test
   void a_voucher_is_made_for_all_restaurants() {
-    browser.click("#views a[href='#/vouchers']");
+    Workers.open(browser, "Money", "Vouchers");
     browser.type("#voucher-code", "sorry-3");
     browser.type("#voucher-pounds", "3");
     browser.type("#voucher-limit", "1", Keys.ENTER);

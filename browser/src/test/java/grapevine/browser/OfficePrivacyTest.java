@@ -97,7 +97,7 @@ class OfficePrivacyTest {
 
   @Test
   void retention_asks_before_it_is_set_or_shortened_but_not_before_it_is_lengthened() {
-    browser.click("#views a[href='#/erasures']");
+    Workers.open(browser, "Settings", "Erasures");
     browser.click("#no-retention a");
     browser.click("#retention");
     browser.type("#retention-months", "0", Keys.ENTER);

@@ -132,7 +132,7 @@ class OwnerPageTest {
   @Test
   void where_it_delivers_what_that_costs_and_whether_it_is_found() {
     open(Browser.DESK, "Bob", true);
-    browser.click("#views a[href*=profile]");
+    Workers.open(browser, "Settings", "Profile");
     browser.click("#by-district");
     browser.type("#districts", "dh1, DH7");
     browser.type("#description", "Since 1820");
@@ -148,7 +148,7 @@ class OwnerPageTest {
     browser.awaitText("#listed", "is hidden from customers");
     assertThat(browser.find("#off").isSelected()).isTrue();
 
-    browser.click("#views a[href*=terms]");
+    Workers.open(browser, "Settings", "Delivery");
     browser.type("#minimum", "10");
     browser.click("#zones-add");
     browser.type("[data-zone=from]", "2.5");

@@ -130,7 +130,7 @@ class PayAtDoorTest {
   @Test
   void the_operator_and_the_owner_say_how_customers_pay() {
     Workers.logIn(worker, home + "/office", "Boss");
-    worker.click("#views a[href='#/settings']");
+    Workers.open(worker, "Settings");
     worker.click("#online-payments");
     worker.click("#save-settings");
     worker.find("#settings-said .good");
@@ -172,7 +172,7 @@ class PayAtDoorTest {
     assertThat(worker.text("#caller-paymentMethod")).doesNotContain("online");
     worker.click("#place");
     String order = worker.find("#placed").getDomAttribute("data-order");
-    worker.click("#views a[href*=inbox]");
+    Workers.open(worker, "Orders");
     worker.awaitText(Workers.card(order) + " .due", ", cash");
   }
 

@@ -262,7 +262,7 @@ class PayOnlineTest {
 
   private void refundOnceDespiteALostAnswer(String order) {
     worker.click(Workers.pressOpened(order, "close"));
-    worker.click("#views a[href*=ledger]");
+    Workers.open(worker, "Orders", "History");
     worker.type("#find", "Ada King", Keys.ENTER);
     worker.click(Workers.press(order, "open"));
     worker.click(Workers.pressOpened(order, "refund"));

@@ -60,6 +60,7 @@ class SetUpPageTest {
     readTheMenuFrom(files.resolve("menu.csv"), fromFile);
     look("ready");
     takeTheFirstOrder();
+    seeNothingOfAMarketplace();
 
     browser.visit(home + "/office");
     browser.awaitText("#late", "None.");
@@ -135,7 +136,31 @@ class SetUpPageTest {
     assertThat(browser.count("#restaurant")).as("nobody is asked for an id").isZero();
   }
 
+  private void seeNothingOfAMarketplace() {
+    browser.visit(home + "/kitchen");
+    Workers.open(browser, "Settings", "Delivery");
+    browser.find("#save-terms");
+    assertThat(browser.text("body")).doesNotContainIgnoringCase("courier");
+    Workers.open(browser, "Settings", "Staff");
+    browser.find("#save-invite");
+    assertThat(browser.text("body")).doesNotContainIgnoringCase("courier");
+    Workers.open(browser, "Settings", "Site settings");
+    browser.find("#save-settings");
+    assertThat(browser.text("body")).doesNotContainIgnoringCase("courier");
+    Workers.open(browser, "Settings", "Operators");
+    browser.find("#invite-operator");
+    assertThat(browser.count("#invite-owner")).isZero();
+    Workers.open(browser, "Today");
+    browser.awaitText("#late", "None.");
+    assertThat(browser.text("body"))
+        .doesNotContainIgnoringCase("courier")
+        .doesNotContain("People", "Webhooks", "Erasures");
+    Workers.look(browser, "office");
+    browser.picture("office-of-one");
+  }
+
   private void look(String view) {
+    assertThat(browser.count("#views a, #tabs a")).as("links during the set-up").isZero();
     Workers.look(browser, view);
     browser.picture("set-up-" + view);
   }

@@ -47,13 +47,14 @@ class StaffPageTest {
     browser.click(Workers.press(order, "accept"));
     browser.find("[data-column=Accepted] " + Workers.card(order));
     assertThat(tabs())
-        .contains("Orders", "Telephone", "Menu", "Hours", "Reviews", "History")
-        .doesNotContain("Money", "Delivery", "Vouchers", "Profile", "Staff");
+        .contains("Orders", "Telephone", "Menu", "Settings", "Reviews", "History")
+        .doesNotContain("Money", "Offers");
     view("menu");
     browser.find("[data-stock]");
     assertThat(browser.count("[data-price], #new-dish, #from-file, .dishes a")).isZero();
     view("hours");
     browser.find("#pause-half");
+    assertThat(tabs()).contains("Hours").doesNotContain("Delivery", "Profile", "Staff");
     assertThat(browser.count("#main form")).isZero();
     view("ledger");
     browser.find("#find");
@@ -254,7 +255,7 @@ class StaffPageTest {
   }
 
   private String tabs() {
-    return (String) browser.run("return document.getElementById('views').textContent");
+    return (String) browser.run("return views.textContent + tabs.textContent");
   }
 
   /** All that the page holds, also what is hidden or stored. */

@@ -193,6 +193,18 @@ final class Workers {
     browser.awaitText(".who", name);
   }
 
+  /** Opens a view of the kitchen's page or the office by its place, and then by its tab. */
+  static void open(Browser browser, String place, String tab) {
+    open(browser, place);
+    browser.click("//nav[@id='tabs']/a[.='%s']".formatted(tab));
+  }
+
+  /** Opens the first view of a place. */
+  static void open(Browser browser, String place) {
+    browser.click("//*[@id='views']/a[.='%s']".formatted(place));
+    browser.awaitText("#views [aria-current]", place);
+  }
+
   /** Shows yesterday and today, because a day can end during a test. */
   static void openMoney(Browser browser, String frontEnd) {
     LocalDate today = BusinessDay.at(System.currentTimeMillis()).date();

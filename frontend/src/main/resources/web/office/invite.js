@@ -2,17 +2,18 @@
 
 import {h} from '../shared/dom.js';
 import {openInvitations} from '../shared/invitations.js';
+import {runsOneRestaurant} from '../shared/places.js';
 import {address} from '../shared/router.js';
 import {action, issued, saying} from './parts.js';
 
 export async function inviteView({leaving}) {
   const invitations = openInvitations(undefined, leaving);
   return [
-    h('h1', {}, 'Invite'), ownerInvitation(invitations.refresh),
+    h('h1', {}, 'Invite'), !await runsOneRestaurant() && ownerInvitation(invitations.refresh),
     invitation('OPERATOR', 'An operator', 'Join our Grapevine site as an operator.',
       'Like you, operators can view any order, reset any password and change the settings.', invitations.refresh),
     invitations,
-    h('p', {class: 'soft'}, 'Owners invite their managers, cooks and drivers in the kitchen, under Staff.'),
+    h('p', {class: 'soft'}, 'Owners invite their managers, cooks and drivers in the kitchen, under Settings.'),
   ];
 }
 

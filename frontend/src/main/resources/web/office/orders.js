@@ -12,7 +12,7 @@ import {ringing, saying, sought} from './parts.js';
 
 const STUCK = [
   ['UNANSWERED', 'Unanswered', 'Waiting for three minutes or more. Ring the restaurant, and pause it if nobody answers.'],
-  ['NO_COURIER', 'Ready without a courier', 'Ring the restaurant: it can assign one of its own drivers or deliver the order itself.'],
+  ['NO_COURIER', 'Ready without a driver', 'Ring the restaurant: it can assign one of its own drivers or deliver the order itself.'],
   ['LATE', 'Late', 'Past the estimated time shown to the customer. Ring the restaurant, then update the customer.'],
 ];
 

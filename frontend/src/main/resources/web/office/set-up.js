@@ -2,7 +2,6 @@
 // existing data.
 
 import {hoursLine} from '../restaurants/hours-line.js';
-import {driversField} from '../restaurants/kitchen-drivers.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {fileReading} from '../restaurants/kitchen-menu-file.js';
 import {methodsField} from '../restaurants/kitchen-payments.js';
@@ -103,26 +102,25 @@ async function hours({id}, signal) {
   const ways = methodsField(payments, true);
   const line = hoursLine();
   line.input.required = true;
-  const drivers = driversField('OWN');
   const fee = field('Delivery fee (£)', {id: 'fee', ...pounds()}, '0 for free delivery.');
   const minimum = field('Minimum order (£)', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
   const [first, ...others] = terms.bands;
   return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
     id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum}),
-    read: () => ways.read() && {...ways.read(), line: line.input.value, who: drivers.read(), feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)},
-    save: async ({methods, line: week, who, feePence, minimumOrderPence}) => {
+    read: () => ways.read() && {...ways.read(), line: line.input.value, feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)},
+    save: async ({methods, line: week, feePence, minimumOrderPence}) => {
       if (methods.length > 0) {
         await put(`${path}/payments`, {methods});
       }
       if (delivery) {
-        await put(`${path}/drivers`, who);
+        await put(`${path}/drivers`, {drivers: 'OWN'});
         await put(`${path}/terms`, {minimumOrderPence, bands: [{...first, feePence}, ...others], zones: terms.zones ?? []});
       }
       // The hours come last, because they show that this step is done.
       await put(`${path}/hours`, {hours: week});
       onward();
     },
-  }, line, delivery && [h('h2', {}, 'Delivery'), drivers, h('div', {class: 'pair'}, fee, minimum)], h('h2', {}, 'How customers pay'), ways)];
+  }, line, delivery && [h('h2', {}, 'Delivery'), h('div', {class: 'pair'}, fee, minimum)], h('h2', {}, 'How customers pay'), ways)];
 }
 
 function dishes({id}) {

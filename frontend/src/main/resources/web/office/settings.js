@@ -17,8 +17,11 @@ export async function settingsView({leaving}) {
   let saved = {retentionMonths: 0, ...await get('/v1/settings', {signal: leaving})};
   const retention = retentionChoice(saved.retentionMonths);
   const site = siteChoice(saved.publicUrl);
-  const all = [businessChoice(saved.business), site, lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee),
-    onlineChoice(saved.onlinePayments, saved.playground), retention];
+  const isMarketplace = saved.business !== 'ONE_RESTAURANT';
+  const all = [businessChoice(saved.business), site, lookupsChoice(saved.postcodeLookups),
+    // A switch that is on stays in view, so that it can be turned off.
+    (isMarketplace || saved.openToCouriers) && couriersChoice(saved.openToCouriers),
+    feeChoice(saved.serviceFee), onlineChoice(saved, isMarketplace), retention].filter(Boolean);
   return [
     h('h1', {}, 'Settings'),
     saving({
@@ -64,7 +67,7 @@ export function siteChoice(publicUrl = '') {
 export function lookupsChoice(isOn) {
   const on = checkbox('Look up postcodes with postcodes.io', {id: 'lookups', checked: isOn});
   return group('Postcodes', () => ({postcodeLookups: on.input.checked}), on,
-    h('p', {class: 'hint'}, 'On: the server sends postcodes that customers, restaurants and couriers enter to postcodes.io, a free third-party service. ',
+    h('p', {class: 'hint'}, 'On: the server sends postcodes that people enter to postcodes.io, a free third-party service. ',
       'The server sends no names, streets or orders. With postcode look-ups, restaurants can deliver by distance.'),
     h('p', {class: 'hint'}, 'Off: no postcodes are sent for look-ups. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.'));
 }
@@ -75,11 +78,12 @@ function couriersChoice(isOpen) {
     h('p', {class: 'hint'}, 'If this setting is on, anyone can claim a delivery and see the customer’s name, address and phone number. If it is off, you approve each courier.'));
 }
 
-function onlineChoice(isOn, isPlayground) {
+function onlineChoice({onlinePayments: isOn, playground: isPlayground}, isMarketplace) {
   const on = checkbox('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
   return group('Online payments', () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
     h('p', {class: 'hint'}, !isPlayground && ['Start every replica manager with ', h('code', {}, '--stripe-key-file'), ' first. '],
-      'Each restaurant ticks “Card online” in its kitchen, under Payments. In a marketplace it also needs its Stripe account: enter that under Search.'));
+      isMarketplace ? 'Each restaurant ticks “Card online” in its kitchen, under Money. It also needs its Stripe account: enter that under Search.'
+        : 'Then tick “Card online” in your kitchen, under Money.'));
 }
 
 function feeChoice(fee) {

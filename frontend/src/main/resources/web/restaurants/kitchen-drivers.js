@@ -2,6 +2,7 @@
 
 import {get, put} from '../shared/api.js';
 import {h, notice, radio} from '../shared/dom.js';
+import {runsOneRestaurant} from '../shared/places.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -13,14 +14,6 @@ const CHOICES = [
   ['PUBLIC', 'Public couriers and our own drivers, first come, first served'],
 ];
 
-/** The choice, with read(): the body that saves it. */
-export function driversField(drivers) {
-  const choices = h('fieldset', {}, h('legend', {}, 'Offer our deliveries to'), CHOICES.map(([value, label]) =>
-    radio(label, {name: 'drivers', value, checked: value === drivers})));
-  choices.read = () => ({drivers: choices.querySelector(':checked').value});
-  return choices;
-}
-
 export async function driversChoice({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/drivers`;
   let drivers;
@@ -30,10 +23,15 @@ export async function driversChoice({argument: id, leaving}) {
     // The fees below it also work while an upgrade is under way.
     return notice('warn', h('p', {}, 'You cannot choose who delivers at the moment. ', problem.message));
   }
-  const choices = driversField(drivers);
+  // A single restaurant has no public couriers, unless it chose them earlier.
+  if (drivers === 'OWN' && await runsOneRestaurant()) {
+    return null;
+  }
+  const choices = h('fieldset', {}, h('legend', {}, 'Offer our deliveries to'), CHOICES.map(([value, label]) =>
+    radio(label, {name: 'drivers', value, checked: value === drivers})));
   return saving({
     id: 'drivers', label: 'Save driver settings',
-    read: choices.read,
+    read: () => ({drivers: choices.querySelector(':checked').value}),
     save: async (wanted, key) => {
       await put(path, wanted, {key});
       return 'Saved. This applies to new orders.';

@@ -39,5 +39,5 @@ export async function paymentsView({argument: id, leaving}) {
       await put(path, wanted, {key});
       return 'Saved. This applies to new orders.';
     },
-  }, ways, h('p', {class: 'hint'}, 'To refund an order, the owner can open it under Orders, History or Money.'))];
+  }, ways, h('p', {class: 'hint'}, 'To refund an order, the owner can open it under Orders or Takings.'))];
 }

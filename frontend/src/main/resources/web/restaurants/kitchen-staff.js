@@ -5,6 +5,7 @@ import {button, complaint, confirmed, field, fill, h, notice, radio} from '../sh
 import {typed, word} from '../shared/format.js';
 import {openInvitations} from '../shared/invitations.js';
 import {linkBox} from '../shared/link-box.js';
+import {runsOneRestaurant} from '../shared/places.js';
 import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
 
@@ -22,7 +23,8 @@ export async function staffView({argument: id, leaving}) {
   const pathOf = name => `${path}/staff/${encodeURIComponent(name)}`;
   const people = peopleList(items, pathOf, () => get(`${path}/staff`, {signal: leaving}));
   const invitations = openInvitations(id, leaving);
-  return [h('h1', {}, 'Staff'), people.element, inviting(restaurant, invitations.refresh), invitations, takingOn(id, pathOf, people.show)];
+  return [h('h1', {}, 'Staff'), people.element, inviting(restaurant, invitations.refresh), invitations,
+    !await runsOneRestaurant() && takingOn(id, pathOf, people.show)];
 }
 
 /** Returns {element, show(people)}. */

@@ -1717,7 +1717,7 @@ paths:
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -5960,7 +5960,9 @@ components:
             cover: {$ref: '#/components/schemas/Picture'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
           description: 'Absent in lists, and if the restaurant has not set its payment methods'}
-        feeByDistance: {type: boolean, description: 'Whether delivery can cost more for a longer distance. Absent in lists, and below feature level 6'}
+        feeByDistance: {type: boolean,
+          description: 'Whether delivery can cost more for a longer distance or in another postcode district. If so, deliveryFeePence is the lowest fee.
+            Absent in lists, and below feature level 6'}
         opening:
           description: 'The opening hours, in London time. Absent in lists, and below feature level 6.'
           type: object
@@ -6479,6 +6481,20 @@ components:
           description: 'The delivery fee bands, in ascending order of basket amount'}
         zones: {type: [array, 'null'], maxItems: 10, items: {$ref: '#/components/schemas/FeeZone'},
           description: 'The delivery zones, in ascending order of distance. If this field is absent, the zones do not change'}
+        districts: {type: [array, 'null'], maxItems: 50, items: {$ref: '#/components/schemas/DistrictFee'},
+          description: 'From feature level 7 on. At most 200 districts in all, each once. If this field is absent, the district fees do not change'}
+    DistrictFee:
+      description: >-
+        The delivery fee and minimum order for some postcode districts. They replace the first band, the zones and the usual minimum. A band for larger
+        baskets applies where its fee is lower. The profile decides where the restaurant delivers.
+      type: object
+      additionalProperties: false
+      required: [outcodes, feePence, minimumOrderPence]
+      properties:
+        outcodes: {type: array, minItems: 1, items: {type: string}, examples: [[PA1, PA2]],
+          description: 'Whole districts: PA1 does not include PA10. In a request, one string may list several, like "PA1-3, pa5"'}
+        feePence: {$ref: '#/components/schemas/DishPence'}
+        minimumOrderPence: {$ref: '#/components/schemas/DishPence'}
     FeeZone:
       description: >-
         A delivery zone. From this distance on, delivery costs an extra fee and a different minimum order applies. No zone applies if the distance is
@@ -6500,6 +6516,7 @@ components:
         bands: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FeeBand'}}
         radiusMetres: {type: integer, minimum: 0, description: "The delivery radius, which is set in the restaurant's profile"}
         zones: {type: array, items: {$ref: '#/components/schemas/FeeZone'}}
+        districts: {type: array, items: {$ref: '#/components/schemas/DistrictFee'}, description: Absent if no district has a fee of its own}
 
     # Favourites and reordering.
     AddressRequest:

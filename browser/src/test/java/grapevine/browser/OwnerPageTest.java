@@ -154,9 +154,18 @@ class OwnerPageTest {
     browser.type("[data-zone=from]", "2.5");
     browser.type("[data-zone=extra]", "1");
     browser.type("[data-zone=minimum]", "20");
+    browser.click("#district-fees-add");
+    browser.type("[data-district=outcodes]", "dh7, Chester");
+    browser.type("[data-district=fee]", "3.50");
+    browser.type("[data-district=minimum]", "15");
+    browser.click("#save-terms");
+    browser.awaitText("#district-fees", "is not a district");
+    browser.type("[data-district=outcodes]", "dh7 and 8");
     look("terms");
     browser.click("#save-terms");
-    browser.awaitText("#terms-said", "Saved");
+    browser.awaitText("#terms-said", "Saved. You now also deliver to DH8.");
+    assertThat(seen("/terms").path("districts").toString())
+        .isEqualTo("[{\"outcodes\":[\"DH7\",\"DH8\"],\"feePence\":350,\"minimumOrderPence\":1500}]");
     assertThat(seen("/terms").path("zones").toString())
         .isEqualTo("[{\"fromMetres\":2500,\"extraFeePence\":100,\"minimumOrderPence\":2000}]");
     assertThat(browser.complaints()).isEmpty();

@@ -15,7 +15,7 @@ const listOf = text => text.split(',').map(part => part.trim()).filter(Boolean);
 const DISTRICTS_HINT = 'Postcode districts, such as LS6, LS7 or LS1-LS5.';
 
 /** A field for districts. The front end reads the text, and says what it cannot read. */
-const districtsField = (label, id, districts, hint) =>
+export const districtsField = (label, id, districts, hint) =>
   field(label, {id, value: districts.join(', '), maxlength: 2_000, autocomplete: 'off', autocapitalize: 'characters', spellcheck: 'false'}, hint);
 
 /**

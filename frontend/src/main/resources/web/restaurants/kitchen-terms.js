@@ -1,38 +1,41 @@
-// The form for a restaurant's minimum order and delivery fees, by order value and by distance.
+// The form for a restaurant's minimum order and delivery fees, by order value, postcode district and distance.
 
 import {penceOf, pounds} from '../shared/amounts.js';
-import {get, put} from '../shared/api.js';
+import {get} from '../shared/api.js';
 import {field, h, notice} from '../shared/dom.js';
+import {districtFees, saveTerms} from './kitchen-district-fees.js';
 import {growing, saving} from './kitchen-form.js';
 
 const ROWS_MAX = 10;
 
 export async function termsView({argument: id, leaving}) {
   const restaurant = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const path = `${restaurant}/terms`;
-  const [terms, profile] = await Promise.all([get(path, {signal: leaving}), get(`${restaurant}/profile`, {signal: leaving})]);
+  const [terms, profile] = await Promise.all([get(`${restaurant}/terms`, {signal: leaving}), get(`${restaurant}/profile`, {signal: leaving})]);
   const minimum = field('Minimum order (£)', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
   const [first, ...others] = terms.bands;
   const fee = field('Delivery fee (£)', {id: 'fee', ...pounds(first.feePence)});
+  const districts = districtFees(terms);
   const bands = growing({id: 'bands', what: 'fee for larger orders', values: others, make: band, max: ROWS_MAX - 1});
   const zones = growing({id: 'zones', what: 'distance', values: terms.zones ?? [], make: zone, max: ROWS_MAX});
   return [
     h('h1', {}, 'Delivery'),
     saving({
       id: 'terms', label: 'Save',
-      fields: () => ({'/minimumOrderPence': minimum}),
+      fields: () => ({'/minimumOrderPence': minimum, ...districts.fields()}),
       read: () => ({
         minimumOrderPence: penceOf(minimum),
         bands: [{...first, feePence: penceOf(fee)}, ...rising(bands.read(), 'minimumAmountPence')],
         zones: rising(zones.read(), 'fromMetres'),
+        districts: districts.read(),
       }),
       save: async wanted => {
-        await put(path, wanted);
-        return 'Saved. These fees apply to new orders.';
+        const added = await saveTerms(restaurant, wanted);
+        return added.length > 0 ? `Saved. You now also deliver to ${added.join(', ')}.` : 'Saved. These fees apply to new orders.';
       },
-    }, h('h2', {}, 'Delivery fees'), h('div', {class: 'pair'}, minimum, fee),
-    h('h3', {}, 'Larger orders'), h('p', {class: 'hint'}, 'For example, free delivery on orders of £20 or more.'), bands,
-    h('h3', {}, 'Longer distances'), h('p', {class: 'hint'}, 'For example, from 3 km, delivery costs £1 more and the minimum order is £20.'),
+    }, h('h2', {}, 'Delivery fees'), h('div', {class: 'pair'}, minimum, fee), districts,
+    profile.outcodes.length === 0 && h('p', {class: 'hint'}, 'You deliver within the distance in your profile. A district fee does not extend that area.'),
+    h('h3', {}, 'Larger orders'), h('p', {class: 'hint'}, 'For example, free delivery on orders of £20 or more. This also lowers district fees.'), bands,
+    h('h3', {}, 'Longer distances'), h('p', {class: 'hint'}, 'For example, from 3 km, delivery costs £1 more and the minimum order is £20. Districts with their own fee are not affected.'),
     unmeasured(profile), zones),
   ];
 }

@@ -77,6 +77,9 @@ public final class Bounds {
   public static final int LAST_ORDERS_MINUTES = 240;
   public static final int FEE_BANDS = 10;
 
+  /** Groups of postcode districts that have a delivery fee of their own. */
+  public static final int DISTRICT_FEES = 50;
+
   /** Dates on which a restaurant opens at other times than in a usual week. */
   public static final int SPECIAL_DATES = 100;
 

@@ -132,7 +132,8 @@ class KitchenJsonTest {
             7,
             List.of(new DeliveryTerms.Band(1, 2)),
             5,
-            List.of(new DeliveryTerms.Zone(3, 4, 5))),
+            List.of(new DeliveryTerms.Zone(3, 4, 5)),
+            List.of()),
         "{\"op\":\"set-terms\",\"restaurantId\":\"r\",\"minimumOrderPence\":7,"
             + "\"bands\":[{\"minimumAmountPence\":1,\"feePence\":2}],\"atMillis\":5,"
             + "\"zones\":[{\"fromMetres\":3,\"extraFeePence\":4,\"minimumOrderPence\":5}]}");

@@ -67,8 +67,9 @@ final class DeliveryTermsCommand {
                       minimumPence,
                       fees.stream().map(DeliveryTermsCommand::band).toList(),
                       given,
+                      null,
                       null)
-                  : new DeliveryTerms(kept.minimumOrderPence(), kept.bands(), given, null);
+                  : new DeliveryTerms(kept.minimumOrderPence(), kept.bands(), given, null, null);
           return Optional.of(JsonCodec.write(terms));
         },
         (screen, answer) -> RestaurantSettingsText.terms(screen, answer.as(DeliveryTerms.class)));

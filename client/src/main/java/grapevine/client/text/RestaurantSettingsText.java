@@ -18,7 +18,10 @@ public final class RestaurantSettingsText {
       Integer lastOrdersMinutes) {}
 
   public record DeliveryTerms(
-      long minimumOrderPence, List<FeeBand> bands, List<DistanceZone> zones, Long radiusMetres) {}
+      long minimumOrderPence, List<FeeBand> bands, List<DistanceZone> zones, Long radiusMetres,
+      List<DistrictFee> districts) {}
+
+  public record DistrictFee(List<String> outcodes, long feePence, long minimumOrderPence) {}
 
   public record FeeBand(long minimumAmountPence, long feePence) {}
 
@@ -107,6 +110,15 @@ public final class RestaurantSettingsText {
                       RestaurantsText.distance(zone.fromMetres()),
                       screen.money(zone.extraFeePence()),
                       screen.money(zone.minimumOrderPence()))));
+    }
+    for (DistrictFee fee : answer.districts()) {
+      lines.addAll(
+          screen.wrap(
+              "To %s: delivery %s, minimum order %s."
+                  .formatted(
+                      TextSanitizer.clean(String.join(", ", fee.outcodes())),
+                      screen.money(fee.feePence()),
+                      screen.money(fee.minimumOrderPence()))));
     }
     lines.add("Delivers up to " + answer.radiusMetres() + " m away.");
     return lines;

@@ -83,6 +83,7 @@ class ContractBoundsTest {
     assertLimit(Bounds.SPANS_A_DAY, "Spans");
     assertLimit(Bounds.LAST_ORDERS_MINUTES, "HoursRequest.lastOrdersMinutes");
     assertLimit(Bounds.FEE_BANDS, "TermsRequest.bands", "TermsRequest.zones");
+    assertLimit(Bounds.DISTRICT_FEES, "TermsRequest.districts");
     assertLimit(Bounds.SPECIAL_DATES, "HoursRequest.dates");
     assertLimit(Bounds.PREPARATION_MINUTES, "ProfileEdit.preparationMinutes");
     assertLimit(Bounds.DELIVERY_METRES, "ProfileEdit.radiusMetres", "FeeZone.fromMetres");

@@ -8,6 +8,7 @@ import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePositionEstimate;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
+import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
@@ -57,7 +58,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
     }
     boolean isCooked =
         new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
-    long deliveryFee = isDelivery ? restaurant.terms().feeFor(subtotal, metres) : 0;
+    long deliveryFee = isDelivery ? terms(restaurant, request).feeFor(subtotal, metres) : 0;
     long discount = discount(request, limits, subtotal, deliveryFee, issues);
     long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
     long total =
@@ -159,6 +160,13 @@ public record Pricing(BuiltInCatalogue catalogue) {
     return Optional.of(new PricedLine(quoted, choices.chosen()));
   }
 
+  private static DeliveryTerms terms(Restaurant restaurant, QuoteRequest request) {
+    DeliveryTerms terms = restaurant.terms();
+    return terms.districts().isEmpty()
+        ? terms
+        : Postcode.parse(request.postcode()).map(to -> terms.in(to.outcode())).orElse(terms);
+  }
+
   private static void checkDelivery(
       Restaurant restaurant,
       QuoteRequest request,
@@ -166,7 +174,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
       long subtotal,
       Integer metres,
       List<QuoteIssue> issues) {
-    long minimum = restaurant.terms().minimumAt(metres);
+    long minimum = terms(restaurant, request).minimumAt(metres);
     if (subtotal < minimum) {
       String detail =
           "add " + Money.pounds(minimum - subtotal) + " to reach the minimum for delivery";

@@ -1,26 +1,39 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A restaurant's minimum order, delivery radius, and delivery fee by basket value and distance.
+ * A restaurant's minimum order, delivery radius, and delivery fee by basket value and place.
  * Delivery fee bands are sorted by basket value and delivery zones by distance, lowest first. An
  * unknown distance is null and falls in no zone, so customers never pay a surcharge for a distance
  * that was not measured.
  *
  * @param zones empty, and not written, if the distance does not matter
+ * @param districts empty, and not written, if the postcode district does not matter
  */
 public record DeliveryTerms(
     long minimumOrderPence,
     List<Band> bands,
     int radiusMetres,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Zone> zones) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Zone> zones,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<DistrictFee> districts) {
   public DeliveryTerms {
     bands = List.copyOf(bands);
     zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
+    districts = Bounds.list("districts", districts, Bounds.DISTRICT_FEES);
+  }
+
+  /** Terms that do not depend on the postcode district. */
+  public DeliveryTerms(
+      long minimumOrderPence, List<Band> bands, int radiusMetres, List<Zone> zones) {
+    this(minimumOrderPence, bands, radiusMetres, zones, List.of());
   }
 
   /** The delivery fee for baskets of at least this value. */
@@ -28,6 +41,43 @@ public record DeliveryTerms(
 
   /** The delivery surcharge and the minimum order that apply from this distance on. */
   public record Zone(int fromMetres, long extraFeePence, long minimumOrderPence) {}
+
+  /** The delivery fee and the minimum order for some postcode districts, such as PA1 and PA2. */
+  public record DistrictFee(List<String> outcodes, long feePence, long minimumOrderPence) {
+    public DistrictFee {
+      outcodes = Bounds.texts("outcodes", outcodes, Bounds.OUTCODES, Bounds.ID_CHARS);
+      Bounds.pence("feePence", feePence);
+      Bounds.pence("minimumOrderPence", minimumOrderPence);
+    }
+  }
+
+  /**
+   * The terms for one postcode district. A district's own fee replaces the first band and the
+   * zones. The bands for larger baskets can only lower that fee.
+   */
+  public DeliveryTerms in(String outcode) {
+    for (DistrictFee district : districts) {
+      if (district.outcodes().contains(outcode)) {
+        return in(district);
+      }
+    }
+    return this;
+  }
+
+  private DeliveryTerms in(DistrictFee district) {
+    List<Band> capped = new ArrayList<>();
+    for (Band band : bands) {
+      long fee =
+          capped.isEmpty() ? district.feePence() : Math.min(district.feePence(), band.feePence());
+      capped.add(new Band(band.minimumAmountPence(), fee));
+    }
+    return new DeliveryTerms(district.minimumOrderPence(), capped, radiusMetres, List.of());
+  }
+
+  /** The delivery fee of the smallest order that is accepted at this distance. */
+  long smallestOrderFeePence(Integer metres) {
+    return feeFor(minimumAt(metres), metres);
+  }
 
   /**
    * A basket below all bands pays the fee of the first one. That does not mean that it can be
@@ -58,12 +108,14 @@ public record DeliveryTerms(
   }
 
   public DeliveryTerms withRadius(int metres) {
-    return new DeliveryTerms(minimumOrderPence, bands, metres, zones);
+    return new DeliveryTerms(minimumOrderPence, bands, metres, zones, districts);
   }
 
   DeliveryTerms withoutMinimum() {
     List<Zone> free =
         zones.stream().map(zone -> new Zone(zone.fromMetres(), zone.extraFeePence(), 0)).toList();
-    return new DeliveryTerms(0, bands, radiusMetres, free);
+    List<DistrictFee> anyOrder =
+        districts.stream().map(it -> new DistrictFee(it.outcodes(), it.feePence(), 0)).toList();
+    return new DeliveryTerms(0, bands, radiusMetres, free, anyOrder);
   }
 }

@@ -275,9 +275,23 @@ public record Restaurant(
     return first < 'A' || first > 'Z' || folded.regionMatches(true, 0, name, 0, 1);
   }
 
-  /** The delivery fee of the smallest order that is accepted at this distance. */
-  long smallestOrderFeePence(Integer metres) {
-    return terms.feeFor(terms.minimumAt(metres), metres);
+  /** The terms that a customer can get whose postcode is not known yet. Never empty. */
+  List<DeliveryTerms> possibleTerms() {
+    if (terms.districts().isEmpty()) {
+      return List.of(terms);
+    }
+    if (!deliversByDistance()) {
+      return profile.outcodes().stream().map(terms::in).toList();
+    }
+    Stream<String> priced = terms.districts().stream().flatMap(it -> it.outcodes().stream());
+    return Stream.concat(Stream.of(terms), priced.map(terms::in)).toList();
+  }
+
+  /** Whether delivery costs some customers more than others. */
+  boolean hasFeeByPlace() {
+    List<DeliveryTerms> all = possibleTerms();
+    return all.stream().flatMap(it -> it.zones().stream()).anyMatch(it -> it.extraFeePence() > 0)
+        || all.stream().mapToLong(it -> it.smallestOrderFeePence(null)).distinct().count() > 1;
   }
 
   /** [from, to] minutes, rounded up to five. Without a distance, only those of the kitchen. */

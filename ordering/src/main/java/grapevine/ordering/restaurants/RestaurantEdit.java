@@ -210,13 +210,15 @@ public sealed interface RestaurantEdit extends Operation {
    * Sets the minimum order and the delivery fees. The delivery radius stays the same.
    *
    * @param zones empty, and then not written, if the distance does not matter
+   * @param districts the same if the postcode district does not matter
    */
   record SetTerms(
       String restaurantId,
       long minimumOrderPence,
       List<DeliveryTerms.Band> bands,
       long atMillis,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeliveryTerms.Zone> zones)
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeliveryTerms.Zone> zones,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeliveryTerms.DistrictFee> districts)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(25, "terms");
     static final OperationType TYPE =
@@ -230,19 +232,23 @@ public sealed interface RestaurantEdit extends Operation {
         throw new IllegalArgumentException("bands is required");
       }
       zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
+      districts = Bounds.list("districts", districts, Bounds.DISTRICT_FEES);
     }
 
-    /** Terms that do not depend on the distance. */
+    /** Terms that do not depend on the address. */
     public SetTerms(
         String restaurantId,
         long minimumOrderPence,
         List<DeliveryTerms.Band> bands,
         long atMillis) {
-      this(restaurantId, minimumOrderPence, bands, atMillis, List.of());
+      this(restaurantId, minimumOrderPence, bands, atMillis, List.of(), List.of());
     }
 
     @Override
     public int level() {
+      if (!districts.isEmpty()) {
+        return FeatureLevel.SEVENTH;
+      }
       return zones.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
     }
   }

@@ -47,7 +47,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
    * @param profile null from a replica manager of feature level 1
    * @param hours null below feature level 6
    * @param payment the same
-   * @param feeByDistance whether a longer way can cost more; null below feature level 6
+   * @param feeByDistance whether the fee depends on the address; null below feature level 6
    */
   record FoundRestaurant(
       RestaurantSummary restaurant,

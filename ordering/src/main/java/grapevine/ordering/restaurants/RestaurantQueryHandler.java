@@ -157,14 +157,14 @@ public record RestaurantQueryHandler(
             run.get().restaurant().shownProfile(),
             run.get().restaurant().hours(),
             PaymentTerms.of(get.restaurantId(), facts),
-            run.get().restaurant().terms().zones().stream().anyMatch(it -> it.extraFeePence() > 0));
+            run.get().restaurant().hasFeeByPlace());
   }
 
   private RestaurantSummary summary(ConfiguredRestaurant run, long atMillis)
       throws CommittedState.Outdated {
     Restaurant restaurant = run.restaurant();
     return RestaurantSearch.summary(
-        restaurant, reviews.rating(restaurant.id()), null, atMillis, false);
+        restaurant, restaurant.possibleTerms(), reviews.rating(restaurant.id()), null, atMillis, false);
   }
 
   private Answer kitchen(RestaurantQuery.GetKitchen get) throws CommittedState.Outdated {

@@ -219,7 +219,8 @@ public final class RestaurantReader {
                     facts.minimumOrderPence(),
                     facts.bands(),
                     builtIn.radiusMetres(),
-                    facts.zones()))
+                    facts.zones(),
+                    facts.districts()))
         .orElse(builtIn);
   }
 

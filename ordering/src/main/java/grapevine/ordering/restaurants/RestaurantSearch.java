@@ -42,6 +42,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
     // A city has thousands, of which one page is shown: only those are put in order.
     Queue<Found> inOrder = new PriorityQueue<>(bySort(query.sort()));
     boolean isServed = false;
+    String outcode = query.postcode().outcode();
     for (RestaurantSearchEntry card : candidates) {
       Restaurant restaurant = card.restaurant();
       Integer metres = restaurant.metresTo(place);
@@ -56,6 +57,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
         inOrder.add(
             new Found(
                 card,
+                restaurant.terms().in(outcode),
                 metres,
                 query.sort() == RestaurantSort.RATING ? ratings.of(card.id()) : Rating.NONE));
       }
@@ -80,10 +82,11 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
   /**
    * A restaurant that delivers to the place, and its distance.
    *
+   * @param terms those for the place's postcode district
    * @param metres null if it is not known
    * @param rating only read if it decides the order
    */
-  private record Found(RestaurantSearchEntry card, Integer metres, Rating rating) {
+  private record Found(RestaurantSearchEntry card, DeliveryTerms terms, Integer metres, Rating rating) {
     String id() {
       return card.id();
     }
@@ -106,8 +109,17 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
     }
   }
 
-  public static RestaurantSummary summary(
-      Restaurant restaurant, Rating rating, Integer metres, long atMillis, boolean isDegraded) {
+  /**
+   * @param terms those that can apply; the summary shows the lowest fee and the lowest minimum
+   */
+  static RestaurantSummary summary(
+      Restaurant restaurant, List<DeliveryTerms> terms, Rating rating, Integer metres, long atMillis, boolean isDegraded) {
+    long fee = Long.MAX_VALUE;
+    long minimum = Long.MAX_VALUE;
+    for (DeliveryTerms each : terms) {
+      fee = Math.min(fee, each.smallestOrderFeePence(metres));
+      minimum = Math.min(minimum, each.minimumAt(metres));
+    }
     RestaurantFound real = restaurant.real();
     return new RestaurantSummary(
         restaurant.id(),
@@ -117,8 +129,8 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
         restaurant.isOpenAt(atMillis),
         rating.average(),
         rating.count(),
-        restaurant.smallestOrderFeePence(metres),
-        restaurant.terms().minimumAt(metres),
+        fee,
+        minimum,
         restaurant.etaMinutes(metres),
         source(restaurant),
         isDegraded,
@@ -156,6 +168,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
       items.add(
           summary(
               found.card.restaurant(),
+              List.of(found.terms),
               ratings.of(found.id()),
               found.metres,
               query.atMillis(),
@@ -210,7 +223,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
       case DISTANCE -> byDistance;
       case FEE ->
           Comparator.<Found>comparingLong(
-                  found -> found.card.restaurant().smallestOrderFeePence(found.metres))
+                  found -> found.terms.smallestOrderFeePence(found.metres))
               .thenComparing(byDistance);
       case RATING ->
           Comparator.<Found>comparingDouble(

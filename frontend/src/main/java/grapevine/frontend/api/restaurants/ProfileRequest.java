@@ -179,7 +179,7 @@ public record ProfileRequest(
   }
 
   /** Each text may name several districts. */
-  private static List<String> districts(
+  static List<String> districts(
       String pointer, List<String> sent, Optional<List<String>> now) {
     if (sent == null) {
       return now.orElse(List.of());

@@ -152,7 +152,8 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
               body.minimumOrderPence(),
               body.bands(),
               now(),
-              body.toZones(kitchen.terms().zones()));
+              body.toZones(kitchen.terms().zones()),
+              body.toDistricts(kitchen.terms().districts()));
         },
         RestaurantSettingsApi::terms);
   }
@@ -251,6 +252,9 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     shown.put("bands", kitchen.terms().bands());
     shown.put("radiusMetres", kitchen.terms().radiusMetres());
     shown.put("zones", kitchen.terms().zones());
+    if (!kitchen.terms().districts().isEmpty()) {
+      shown.put("districts", kitchen.terms().districts());
+    }
     return shown;
   }
 

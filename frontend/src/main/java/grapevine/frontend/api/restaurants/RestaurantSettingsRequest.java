@@ -2,21 +2,25 @@ package grapevine.frontend.api.restaurants;
 
 import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.restaurants.DeliveryTerms.Band;
+import grapevine.ordering.restaurants.DeliveryTerms.DistrictFee;
 import grapevine.ordering.restaurants.DeliveryTerms.Zone;
 import grapevine.ordering.text.HoursParser;
 import grapevine.ordering.text.WeeklyHoursParser;
 import java.time.DateTimeException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -185,10 +189,46 @@ public final class RestaurantSettingsRequest {
     return millis;
   }
 
+  /** A {@link DistrictFee} whose districts are as people type them. */
+  record TypedDistrictFee(List<String> outcodes, Long feePence, Long minimumOrderPence) {
+    DistrictFee read(String pointer) {
+      List<String> read = ProfileRequest.districts(pointer + "/outcodes", outcodes, Optional.empty());
+      unless(!read.isEmpty(), pointer + "/outcodes", "Enter at least one district, like LS6.");
+      RestaurantEditErrors.pence(pointer + "/feePence", feePence);
+      RestaurantEditErrors.pence(pointer + "/minimumOrderPence", minimumOrderPence);
+      return new DistrictFee(read, feePence, minimumOrderPence);
+    }
+  }
+
   /**
    * @param zones fees and minimum by distance; left out if they stay as they are
+   * @param districts the same by postcode district
    */
-  record Terms(Long minimumOrderPence, List<Band> bands, List<Zone> zones) {
+  record Terms(Long minimumOrderPence, List<Band> bands, List<Zone> zones,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<TypedDistrictFee> districts) {
+
+    List<DistrictFee> toDistricts(List<DistrictFee> now) {
+      if (districts == null) {
+        return now;
+      }
+      unless(
+          districts.size() <= Bounds.DISTRICT_FEES,
+          "/districts",
+          "There can be at most " + Bounds.DISTRICT_FEES + " district fees. One fee can list several districts.");
+      List<DistrictFee> fees = new ArrayList<>();
+      Set<String> priced = new HashSet<>();
+      for (TypedDistrictFee typed : districts) {
+        String pointer = "/districts/" + fees.size();
+        unless(typed != null, pointer, "A district fee needs outcodes, a fee and a minimum order.");
+        DistrictFee fee = typed.read(pointer);
+        for (String outcode : fee.outcodes()) {
+          unless(priced.add(outcode), pointer + "/outcodes", outcode + " already has a fee. List each district once.");
+        }
+        fees.add(fee);
+      }
+      unless(priced.size() <= Bounds.OUTCODES, "/districts", "Enter at most " + Bounds.OUTCODES + " districts.");
+      return fees;
+    }
 
     List<Zone> toZones(List<Zone> now) {
       if (zones == null) {

@@ -91,6 +91,59 @@ class ByDistrictTest {
   }
 
   @Test
+  void a_district_has_its_own_fee_and_minimum_order() {
+    Shop shop = new Shop(frontEnd, "PA1 1AA");
+    String pie = shop.addDish("Pies", "Leek pie", 650);
+    shop.put("/profile", "{'outcodes':['PA1, PA3, PA10']}");
+    shop.put("/terms", districtFees(district("pa 1", 200, 0), district("PA3", 350, 1000)));
+
+    assertThat(fee(shop, pie, "pa11ab")).isEqualTo(200);
+    assertThat(fee(shop, pie, "PA10 2AB")).as("PA1 is not PA10").isEqualTo(500);
+    assertThat(shop.quote("ann", delivery(shop, pie, "PA3 2AB")).at("/issues/0/code").asText())
+        .isEqualTo("BELOW_MINIMUM");
+    assertThat(search("PA3 2AB").at("/items/0/deliveryFeePence").asInt()).isEqualTo(350);
+    assertThat(search("PA3 2AB").at("/items/0/minimumOrderPence").asInt()).isEqualTo(1000);
+    assertThat(shop.get("").path("deliveryFeePence").asInt()).isEqualTo(200);
+    assertThat(shop.get("").path("feeByDistance").asBoolean()).isTrue();
+
+    shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':0},"
+        + "{'minimumAmountPence':600,'feePence':300}]}");
+    assertThat(fee(shop, pie, "PA1 1AB")).as("a band never raises it").isEqualTo(200);
+    assertThat(shop.quote("ann", delivery(shop, pie, "PA3 2AB")).path("deliveryFeePence").asInt())
+        .isEqualTo(300);
+    shop.put("/profile", "{'outcodes':['PA3']}");
+    assertThat(shop.get("").path("deliveryFeePence").asInt()).isEqualTo(300);
+    assertThat(shop.get("").path("feeByDistance").asBoolean()).isFalse();
+  }
+
+  @Test
+  void district_fees_that_are_unclear_are_refused_with_the_cause() {
+    Shop shop = new Shop(frontEnd, "PA1 1AA");
+    HttpAnswer twice = change(shop, "/terms", districtFees(district("PA1-3", 1, 0), district("PA2", 2, 0)));
+    assertThat(twice.text("pointer")).isEqualTo("/districts/1/outcodes");
+    assertThat(twice.text("detail")).startsWith("PA2 already has a fee");
+    assertThat(change(shop, "/terms", districtFees(district(" ", 1, 0))).text("detail"))
+        .startsWith("Enter at least one district");
+  }
+
+  @Test
+  void r26_district_fees_need_feature_level_7() {
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+    Shop shop = new Shop(frontEnd, "PA1 1AA");
+    assertThat(change(shop, "/terms", districtFees(district("PA1", 1, 0))).status()).isEqualTo(503);
+  }
+
+  private static String districtFees(String... districts) {
+    return "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':500}],'districts':["
+        + String.join(",", districts)
+        + "]}";
+  }
+
+  private static String district(String typed, int fee, int minimum) {
+    return "{'outcodes':['" + typed + "'],'feePence':" + fee + ",'minimumOrderPence':" + minimum + "}";
+  }
+
+  @Test
   void a_radius_falls_back_to_districts_while_the_provider_is_silent() {
     frontEnd.cluster().askProvider("ZE1 0AA");
     Shop shop = new Shop(frontEnd, "ZE1 0AA");
@@ -229,8 +282,12 @@ class ByDistrictTest {
   }
 
   private HttpAnswer change(Shop shop, String body) {
+    return change(shop, "/profile", body);
+  }
+
+  private HttpAnswer change(Shop shop, String setting, String body) {
     return frontEnd.put(
-        "/v1/restaurants/" + shop.id() + "/profile",
+        "/v1/restaurants/" + shop.id() + setting,
         body.replace('\'', '"'),
         "Authorization",
         shop.owner());

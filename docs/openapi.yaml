@@ -223,6 +223,8 @@ paths:
       tags: [restaurants]
       summary: Get a restaurant's menu
       x-roles: [anybody]
+      parameters: [{name: wantedAt, in: query, schema: {type: string, format: date-time},
+        description: The time for which hours and stock are judged. The default is now}]
       responses:
         '200':
           description: The menu.
@@ -1215,6 +1217,230 @@ paths:
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchDish'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/items/{itemId}/choices/{choiceId}/availability':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/ItemId'}, {$ref: '#/components/parameters/ChoiceId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: setDishChoiceAvailability
+      tags: [kitchen]
+      summary: Set whether a variant or choice of a dish is in stock (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: >-
+        A choice of a shared option group changes for all dishes that have the group.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Availability'}
+            example: {inStock: false}
+      responses:
+        '200':
+          description: The dish after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/KitchenDish'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchMenuPart'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/option-groups':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listOptionGroups
+      tags: [kitchen]
+      summary: List the option groups that dishes share (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The option groups.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OptionGroups'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      operationId: addOptionGroup
+      tags: [kitchen]
+      summary: Add an option group that dishes can share (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        A dish gets the group through its `optionGroupIds`. A restaurant can have 200 groups.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OptionRequest'}
+            example: {name: Heat, min: 1, max: 1, choices: [{name: Mild}, {name: Hot}]}
+      responses:
+        '201':
+          description: The option group.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Option'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/MenuFull'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/option-groups/{groupId}':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/GroupId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: updateOptionGroup
+      tags: [kitchen]
+      summary: Replace an option group for all its dishes (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        A choice keeps its id, and stays sold out, if you send its id or its name. If two people edit a group at the same time, the later edit wins.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OptionRequest'}
+            example: {name: Toppings, choices: [{name: Olives, pricePence: 100, pricesByVariant: {12 inch: 150}}]}
+      responses:
+        '200':
+          description: The option group after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Option'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchMenuPart'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      operationId: deleteOptionGroup
+      tags: [kitchen]
+      summary: Delete an option group and take it off its dishes (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        Deleting a group that does not exist succeeds.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The remaining option groups.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OptionGroups'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/option-groups/{groupId}/choices/{choiceId}/availability':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/GroupId'}, {$ref: '#/components/parameters/ChoiceId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: setGroupChoiceAvailability
+      tags: [kitchen]
+      summary: Set whether a shared choice is in stock, for all dishes (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Availability'}
+            example: {inStock: false, until: TOMORROW}
+      responses:
+        '200':
+          description: The option group after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Option'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchMenuPart'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/headings':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: setHeadingRules
+      tags: [kitchen]
+      summary: Set the hours and services of one heading (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        The rules apply to every dish under the heading, in addition to its own. An empty `availability` removes them. 200 headings can have rules.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HeadingRequest'}
+            example: {name: Lunch, availability: {hours: 'Mon-Fri 12-2', services: [COLLECTION]}}
+      responses:
+        '200':
+          description: All headings that have rules.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Headings'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/MenuFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -5232,6 +5458,8 @@ components:
     IfNoneMatch: {name: If-None-Match, in: header, description: The ETag of your cached copy, schema: {type: string}}
     LastEventId: {name: Last-Event-ID, in: header, description: The id of the last event you have seen, schema: {type: string}}
     RestaurantId: {name: restaurantId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: vine}
+    GroupId: {name: groupId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
+    ChoiceId: {name: choiceId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     ItemId: {name: itemId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: chana}
     OrderId: {name: orderId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     RefundId: {name: refundId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
@@ -5560,6 +5788,12 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [RESTAURANT_UNKNOWN, ITEM_UNKNOWN]}}}]}}}
+    NoSuchMenuPart:
+      description: No such dish, option group or choice.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [RESTAURANT_UNKNOWN, ITEM_UNKNOWN, OPTION_UNKNOWN]}}}]}}}
     NoSuchAccount:
       description: No such account.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -5666,7 +5900,7 @@ components:
         {properties: {code: {enum: [VOUCHER_UNKNOWN]}}}]}}}
 
     MenuFull:
-      description: The menu is full (300 dishes).
+      description: The menu has no room for another dish, option group or heading with rules.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -6067,7 +6301,9 @@ components:
       properties:
         name: {type: string}
         items: {type: array, items: {$ref: '#/components/schemas/Dish'}}
+        availability: {$ref: '#/components/schemas/MenuAvailability'}
     Dish:
+      description: The price of a dish with variants is the lowest one, and its diets and allergens are those that hold for all variants
       type: object
       additionalProperties: false
       required: [id, name, pricePence, diet, allergens, inStock, options]
@@ -6083,6 +6319,9 @@ components:
         allergensStated: {$ref: '#/components/schemas/AllergensStated'}
         backAt: {type: string, format: date-time, description: When a dish that is out of stock becomes available again}
         options: {type: array, items: {$ref: '#/components/schemas/Option'}}
+        rules: {$ref: '#/components/schemas/DishRules'}
+        someVariantsContain: {type: array, items: {type: string}, description: 'The allergens that some variants contain, but not all'}
+        outsideHours: {type: boolean, description: True if the hours of the dish or its heading exclude the time for which the menu was read}
     Option:
       description: The customer must select from min to max different choices
       type: object
@@ -6094,6 +6333,7 @@ components:
         min: {type: integer, minimum: 0}
         max: {type: integer, minimum: 0}
         choices: {type: array, items: {$ref: '#/components/schemas/Choice'}}
+        variants: {type: boolean, description: 'True if the choices are the variants of the dish. On the menu, each has its diets and allergens in full'}
     Choice:
       type: object
       additionalProperties: false
@@ -6106,6 +6346,10 @@ components:
         allergens: {type: array, items: {type: string},
           description: The allergens that this choice adds to the dish. Absent if the restaurant has not stated them}
         onMenu: {type: boolean, description: False if the choice is unavailable. Only the restaurant sees unavailable choices}
+        fullPrice: {$ref: '#/components/schemas/FullPrice'}
+        pricesByVariant: {$ref: '#/components/schemas/PricesByVariant'}
+        dish: {$ref: '#/components/schemas/DishReference'}
+        soldOut: {$ref: '#/components/schemas/SoldOut'}
     StockRequest:
       type: object
       additionalProperties: false
@@ -6287,31 +6531,129 @@ components:
     DishOptions:
       type: [array, 'null']
       maxItems: 20
-      description: Replaces all options of the dish. Missing ids are derived from the names.
-      items:
-        type: object
-        additionalProperties: false
-        required: [name, choices]
-        properties:
-          id: {type: [string, 'null'], maxLength: 100}
-          name: {$ref: '#/components/schemas/ShortText'}
-          min: {type: [integer, 'null'], minimum: 0, description: The fewest choices that a customer must select. The default is 0}
-          max: {type: [integer, 'null'], minimum: 1, description: The most choices that a customer may select. The default is all of them}
-          choices:
-            type: array
-            minItems: 1
-            maxItems: 100
-            items:
-              type: object
-              additionalProperties: false
-              required: [name]
-              properties:
-                id: {type: [string, 'null'], maxLength: 100}
-                name: {$ref: '#/components/schemas/ShortText'}
-                pricePence: {$ref: '#/components/schemas/DishPenceOrNull'}
-                diet: {type: [array, 'null'], items: {$ref: '#/components/schemas/Diet'}}
-                allergens: {type: [array, 'null'], items: {$ref: '#/components/schemas/Allergen'}}
-                onMenu: {type: [boolean, 'null']}
+      description: Replaces all options that belong to the dish alone. Missing ids are derived from the names.
+      items: {$ref: '#/components/schemas/OptionRequest'}
+    OptionRequest:
+      description: >-
+        If an option or choice has the id of an existing one, an absent `variants`, `pricesByVariant` or `dish` keeps its value, and so does the
+        collection price of a variant without `fullPrice`.
+      type: object
+      additionalProperties: false
+      required: [name, choices]
+      properties:
+        id: {type: [string, 'null'], maxLength: 100}
+        name: {$ref: '#/components/schemas/ShortText'}
+        min: {type: [integer, 'null'], minimum: 0, description: 'The fewest choices that a customer must select. The default is 0, or 1 for variants'}
+        max: {type: [integer, 'null'], minimum: 1, description: 'The most choices that a customer may select. The default is all, or 1 for variants'}
+        variants: {type: [boolean, 'null'], description: 'True if the choices are the variants of the dish. Allowed for one option of a dish, and not for a shared group'}
+        choices:
+          type: array
+          minItems: 1
+          maxItems: 100
+          items:
+            type: object
+            additionalProperties: false
+            required: [name]
+            properties:
+              id: {type: [string, 'null'], maxLength: 100}
+              name: {$ref: '#/components/schemas/ShortText'}
+              pricePence: {$ref: '#/components/schemas/DishPenceOrNull', description: Added to the price of the dish. Ignored for a variant that has `fullPrice`}
+              diet: {type: [array, 'null'], items: {$ref: '#/components/schemas/Diet'}}
+              allergens: {type: [array, 'null'], items: {$ref: '#/components/schemas/Allergen'}}
+              onMenu: {type: [boolean, 'null']}
+              fullPrice: {anyOf: [{$ref: '#/components/schemas/FullPrice'}, {type: 'null'}]}
+              pricesByVariant: {anyOf: [{$ref: '#/components/schemas/PricesByVariant'}, {type: 'null'}]}
+              dish: {anyOf: [{$ref: '#/components/schemas/DishReference'}, {type: 'null'}]}
+              soldOut: {$ref: '#/components/schemas/SoldOut', description: 'Ignored, so that you can send back what you have read'}
+    FullPrice:
+      description: What the dish costs as this variant
+      type: object
+      additionalProperties: false
+      required: [pricePence]
+      properties:
+        pricePence: {$ref: '#/components/schemas/Pence'}
+        collectionPricePence: {type: [integer, 'null'], minimum: 0, description: Absent if collection costs the same}
+    PricesByVariant:
+      description: The price of the choice with a variant, by the variant's name in any case. With other variants, `pricePence` applies
+      type: object
+      maxProperties: 100
+      additionalProperties: {$ref: '#/components/schemas/DishPence'}
+    DishReference:
+      description: The dish of the menu that a choice of a meal deal stands for
+      type: object
+      additionalProperties: false
+      required: [itemId]
+      properties:
+        itemId: {$ref: '#/components/schemas/Id'}
+        variantId: {type: [string, 'null'], maxLength: 100, description: The id of one of that dish's variants}
+    SoldOut:
+      description: Present while a choice is sold out
+      type: object
+      additionalProperties: false
+      properties:
+        backAt: {type: string, format: date-time, description: When the choice becomes available again}
+    MenuAvailability:
+      description: When, and for which services, a dish can be ordered. The time that counts is the order's `wantedAt`, or else the time of ordering
+      type: object
+      additionalProperties: false
+      properties:
+        hours: {type: object, additionalProperties: {$ref: '#/components/schemas/Spans'},
+          description: 'By day, from mon to sun, in London time. Absent if only the opening hours apply'}
+        line: {type: string, description: 'The hours as one line of text, which can be sent back as `hours`'}
+        services: {type: array, items: {enum: [DELIVERY, COLLECTION]}, description: Absent for all services}
+    MenuAvailabilityRequest:
+      type: [object, 'null']
+      additionalProperties: false
+      properties:
+        hours: {type: [object, string, 'null'], additionalProperties: true,
+          description: "Written like a restaurant's opening hours, such as 'Mon-Fri 12-2'. Absent or empty if only the opening hours apply"}
+        line: {type: [string, 'null'], description: 'Ignored, so that you can send back what you have read'}
+        services: {type: [array, 'null'], items: {enum: [DELIVERY, COLLECTION]}, description: Absent or empty for all services}
+    DishRules:
+      type: object
+      additionalProperties: false
+      properties:
+        availability: {$ref: '#/components/schemas/MenuAvailability', description: Applies in addition to that of the heading}
+        collectionPricePence: {$ref: '#/components/schemas/Pence', description: 'The price for collection. For a dish with variants, the lowest one'}
+        adultsOnly: {type: boolean}
+    DishRulesRequest:
+      description: Replaces all rules of the dish. An empty object removes them
+      type: [object, 'null']
+      additionalProperties: false
+      properties:
+        availability: {$ref: '#/components/schemas/MenuAvailabilityRequest'}
+        collectionPricePence: {$ref: '#/components/schemas/DishPenceOrNull', description: A dish with variants states it for each variant instead}
+        adultsOnly: {type: [boolean, 'null']}
+    OptionGroupIds: {type: [array, 'null'], maxItems: 20, items: {$ref: '#/components/schemas/Id'},
+      description: The shared option groups of the dish. Customers see them after its own options}
+    OptionGroups:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, items]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        items: {type: array, items: {$ref: '#/components/schemas/Option'}}
+    HeadingRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {$ref: '#/components/schemas/ShortText'}
+        availability: {$ref: '#/components/schemas/MenuAvailabilityRequest'}
+    HeadingRules:
+      type: object
+      additionalProperties: false
+      required: [name, availability]
+      properties:
+        name: {type: string}
+        availability: {$ref: '#/components/schemas/MenuAvailability'}
+    Headings:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, items]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        items: {type: array, items: {$ref: '#/components/schemas/HeadingRules'}}
     Diet: {enum: [vegetarian, vegan, halal, kosher]}
     Allergen: {enum: [celery, gluten, crustaceans, eggs, fish, lupin, milk, molluscs, mustard, nuts, peanuts, sesame, soya, sulphites]}
     DishPence: {type: integer, minimum: 0, maximum: 100000}
@@ -6319,7 +6661,8 @@ components:
     NewDish:
       type: object
       additionalProperties: false
-      required: [category, name, pricePence]
+      required: [category, name]
+      description: A dish needs `pricePence` unless each of its variants has a `fullPrice`
       properties:
         category: {$ref: '#/components/schemas/ShortText', minLength: 1}
         name: {$ref: '#/components/schemas/ShortText', minLength: 1}
@@ -6331,6 +6674,8 @@ components:
         allergensStated: {type: [boolean, 'null'],
           description: True together with an empty list states that the dish contains none of the 14 regulated allergens}
         options: {$ref: '#/components/schemas/DishOptions'}
+        optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
+        rules: {$ref: '#/components/schemas/DishRulesRequest'}
     DishEdit:
       description: Fields that are absent or null keep their value
       type: object
@@ -6346,6 +6691,8 @@ components:
         allergensStated: {type: [boolean, 'null'],
           description: True together with an empty list states that the dish contains none of the 14 regulated allergens}
         options: {$ref: '#/components/schemas/DishOptions'}
+        optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
+        rules: {$ref: '#/components/schemas/DishRulesRequest'}
     KitchenDish:
       type: object
       additionalProperties: false
@@ -6362,7 +6709,9 @@ components:
         allergensStated: {$ref: '#/components/schemas/AllergensStated'}
         backAt: {type: string, format: date-time}
         inStock: {type: boolean}
-        options: {type: array, items: {$ref: '#/components/schemas/Option'}}
+        options: {type: array, items: {$ref: '#/components/schemas/Option'}, description: Without the shared option groups}
+        optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
+        rules: {$ref: '#/components/schemas/DishRules'}
     KitchenDishes:
       type: object
       additionalProperties: false
@@ -6372,6 +6721,8 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/KitchenDish'}}
         added: {type: integer, minimum: 0, description: How many dishes the restaurant has added so far}
         addedMax: {type: integer, minimum: 0}
+        optionGroups: {type: array, items: {$ref: '#/components/schemas/Option'}}
+        headings: {type: array, items: {$ref: '#/components/schemas/HeadingRules'}, description: The headings that have rules}
     Availability:
       type: object
       additionalProperties: false
@@ -6717,7 +7068,16 @@ components:
         choices: {type: array, maxItems: 30, items: {type: string}, description: 'Names of the choices'}
         diet: {type: array, items: {type: string}, description: 'The diets that the dish suits with these choices'}
         allergens: {type: array, items: {type: string},
-          description: 'The allergens of the dish and its choices. If this field is absent, ask the restaurant'}
+          description: 'The allergens of the dish and its choices. If this field is absent, see `knownAllergens` and ask the restaurant'}
+        knownAllergens:
+          description: Present if `allergens` is absent although some allergens are known. The food may contain more
+          type: object
+          additionalProperties: false
+          required: [contains, notStatedFor]
+          properties:
+            contains: {type: array, items: {type: string}}
+            notStatedFor: {type: array, items: {type: string}, description: The names of the dish and choices whose allergens are not stated}
+        variant: {type: string, description: 'The name of the chosen variant, which is in `choices` too'}
         note: {type: string, description: Absent if the line has no note}
         heading: {type: string, description: The dish's menu heading. Present only if another dish on the menu has the same name}
         ordered: {type: integer, description: The quantity originally ordered. Present if the kitchen has reduced it}
@@ -6729,7 +7089,8 @@ components:
         code:
           enum: [BASKET_EMPTY, ITEM_UNKNOWN, ITEM_OUT_OF_STOCK, QUANTITY_INVALID, CHOICE_UNKNOWN, CHOICE_REPEATED, CHOICES_TOO_FEW,
             CHOICES_TOO_MANY, BELOW_MINIMUM, POSTCODE_REQUIRED, POSTCODE_INVALID, POSTCODE_UNKNOWN, OUT_OF_AREA, CLOSED, VOUCHER_UNKNOWN,
-            VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL]
+            VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL,
+            CHOICE_SOLD_OUT, ITEM_OUTSIDE_HOURS, ITEM_NOT_FOR_SERVICE]
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) into the request'}
         detail: {type: string}
 
@@ -8747,7 +9108,7 @@ components:
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
         PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ALREADY_CASHED_UP, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
-        MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
+        OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF, ERASURE_UNKNOWN, ERASURE_BLOCKED, EXPORT_TOO_LARGE,

@@ -64,7 +64,15 @@ public final class Bounds {
   /** Dishes of a menu that is saved as a whole. */
   public static final int MENU_DISHES = 1_000;
 
+  /** A dish's own options, and likewise the shared option groups of one dish. */
   public static final int DISH_OPTIONS = 20;
+
+  /** Shared option groups of one restaurant. */
+  public static final int OPTION_GROUPS = 200;
+
+  /** Headings of one menu that have hours or services of their own. */
+  public static final int LIMITED_HEADINGS = 200;
+
   public static final int OPTION_CHOICES = 100;
 
   /** 1,000 pounds: a higher price must be a typing error. */

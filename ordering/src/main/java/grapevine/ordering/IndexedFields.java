@@ -21,6 +21,9 @@ public final class IndexedFields {
   private String customerId;
   private String restaurantId;
   private String itemId;
+  private String groupId;
+  private String choiceId;
+  private String heading;
   private String commandKind;
   private String courier;
   private String audience;
@@ -60,6 +63,9 @@ public final class IndexedFields {
       case "customerId" -> customerId = parser.getValueAsString();
       case "restaurantId" -> restaurantId = parser.getValueAsString();
       case "itemId" -> itemId = parser.getValueAsString();
+      case "groupId" -> groupId = text(parser);
+      case "choiceId" -> choiceId = text(parser);
+      case "heading" -> heading = text(parser);
       case "deliveredBy" -> deliveredBy = text(parser);
       case "thread" -> thread = parser.getValueAsString();
       case "inbox" -> inbox = parser.getValueAsString();
@@ -144,6 +150,18 @@ public final class IndexedFields {
 
   public String itemId() {
     return itemId;
+  }
+
+  public String groupId() {
+    return groupId;
+  }
+
+  public String choiceId() {
+    return choiceId;
+  }
+
+  public String heading() {
+    return heading;
   }
 
   public String commandKind() {

@@ -81,6 +81,8 @@ public enum ProblemCode {
       "You have no such order",
       "Check the order id. Send the same Grapevine-Guest header or session that you used to place the order."),
   ITEM_UNKNOWN(404, "No such dish on this menu", "Use a dish id from the restaurant's menu."),
+  OPTION_UNKNOWN(
+      404, "No such option group or choice on this menu", "Use an id from the restaurant's menu."),
   REPLICA_UNKNOWN(
       404, "No such replica manager", "Use a replica manager's name from GET /v1/cluster."),
   METHOD_NOT_ALLOWED(

@@ -3,8 +3,10 @@ package grapevine.ordering.orders;
 import grapevine.ordering.Money;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Variants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,6 +19,7 @@ final class ChoiceCheck {
   private final String pointer;
   private final List<QuoteIssue> issues;
   private final List<Menu.Choice> valid = new ArrayList<>();
+  private Optional<Menu.Choice> variant = Optional.empty();
   private long pence;
 
   ChoiceCheck(Menu.Item item, String pointer, List<QuoteIssue> issues) {
@@ -34,6 +37,7 @@ final class ChoiceCheck {
                 Code.CHOICE_REPEATED, pointer + "/" + i, "each choice can be selected only once"));
       }
     }
+    variant = Variants.of(item.options()).stream().filter(it -> chosen.contains(it.id())).findFirst();
     Set<String> unmatched = new TreeSet<>(chosen);
     for (Menu.Option option : item.options()) {
       checkOption(option, chosen, unmatched);
@@ -44,6 +48,12 @@ final class ChoiceCheck {
         issues.add(new QuoteIssue(Code.CHOICE_UNKNOWN, pointer + "/" + i, detail));
       }
     }
+    for (Menu.Choice choice : valid) {
+      if (choice.soldOut() != null) {
+        String at = pointer + "/" + choiceIds.indexOf(choice.id());
+        issues.add(new QuoteIssue(Code.CHOICE_SOLD_OUT, at, choice.name() + " is sold out"));
+      }
+    }
   }
 
   /** In the order of the menu, not of the request. */
@@ -51,8 +61,14 @@ final class ChoiceCheck {
     return valid.stream().map(Menu.Choice::name).toList();
   }
 
+  /** Each with the price that it has with the chosen variant. */
   List<Menu.Choice> chosen() {
     return List.copyOf(valid);
+  }
+
+  /** Null if no variant is chosen. */
+  String variantName() {
+    return variant.map(Menu.Choice::name).orElse(null);
   }
 
   long pence() {
@@ -65,8 +81,10 @@ final class ChoiceCheck {
       if (chosen.contains(choice.id())) {
         count++;
         unmatched.remove(choice.id());
-        valid.add(choice);
-        pence = Money.sum(pence, choice.pricePence());
+        boolean isPricedByVariant = variant.isPresent() && !option.hasVariants();
+        long price = isPricedByVariant ? choice.priceWith(variantName()) : choice.pricePence();
+        valid.add(choice.withPrice(price));
+        pence = Money.sum(pence, price);
       }
     }
     if (count < option.min()) {

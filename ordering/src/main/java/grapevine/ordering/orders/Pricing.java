@@ -7,6 +7,7 @@ import grapevine.ordering.Money;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePositionEstimate;
+import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DietaryInfo;
@@ -29,6 +30,16 @@ public record Pricing(BuiltInCatalogue catalogue) {
   private record PricedLine(QuotedLine line, List<Menu.Choice> choices) {}
 
   /**
+   * What the lines of a basket are priced and checked for.
+   *
+   * @param cookAtMillis the time by which a dish must be back in stock
+   * @param forMillis the time that the customer asked for, or else the time of ordering
+   * @param isSeventhLevel whether lines may have the fields of feature level 7
+   */
+  private record Occasion(
+      FulfilmentType service, long cookAtMillis, long forMillis, boolean isSeventhLevel) {}
+
+  /**
    * Prices a basket for a restaurant as its owner runs it now.
    *
    * @param vat null below feature level 7, when a quote has no breakdown
@@ -44,7 +55,13 @@ public record Pricing(BuiltInCatalogue catalogue) {
     boolean isDelivery = request.service() == FulfilmentType.DELIVERY;
     Integer metres = isDelivery ? restaurant.metresTo(place) : Integer.valueOf(0);
     OrderTiming timing = OrderTiming.of(restaurant, metres, request.wantedAtMillis());
-    List<PricedLine> priced = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
+    Occasion occasion =
+        new Occasion(
+            request.service(),
+            timing.cookAt(atMillis),
+            Objects.requireNonNullElse(request.wantedAtMillis(), atMillis),
+            vat != null);
+    List<PricedLine> priced = pricedLines(restaurant, request, occasion, issues);
     List<QuotedLine> lines = priced.stream().map(PricedLine::line).toList();
     limits.check(request, issues);
     long subtotal = 0;
@@ -90,8 +107,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
     if (vat.number() == null && !isFreeDelivery) {
       return quote.with(PriceBreakdown.UNRATED);
     }
-    BusinessDay day =
-        BusinessDay.at(Objects.requireNonNullElse(request.wantedAtMillis(), atMillis));
+    BusinessDay day = BusinessDay.at(occasion.forMillis());
     List<List<Menu.Choice>> choices = priced.stream().map(PricedLine::choices).toList();
     AppliedRates rates = AppliedRates.of(vat, day, lines, choices, isFreeDelivery);
     return quote.with(PriceBreakdownCalculator.calculate(Money.CURRENCY, quote, rates).compact());
@@ -104,13 +120,13 @@ public record Pricing(BuiltInCatalogue catalogue) {
   }
 
   private static List<PricedLine> pricedLines(
-      Restaurant restaurant, QuoteRequest request, long atMillis, List<QuoteIssue> issues) {
+      Restaurant restaurant, QuoteRequest request, Occasion occasion, List<QuoteIssue> issues) {
     if (request.lines().isEmpty()) {
       issues.add(new QuoteIssue(Code.BASKET_EMPTY, "/lines", "add at least one dish"));
     }
     List<PricedLine> lines = new ArrayList<>();
     for (int i = 0; i < request.lines().size(); i++) {
-      pricedLine(restaurant, request.lines().get(i), "/lines/" + i, atMillis, issues)
+      pricedLine(restaurant, request.lines().get(i), "/lines/" + i, occasion, issues)
           .ifPresent(lines::add);
     }
     return lines;
@@ -120,15 +136,16 @@ public record Pricing(BuiltInCatalogue catalogue) {
       Restaurant restaurant,
       BasketLine line,
       String pointer,
-      long atMillis,
+      Occasion occasion,
       List<QuoteIssue> issues) {
-    Optional<Menu.Item> found = restaurant.item(line.itemId());
+    Optional<Menu.Entry> found = restaurant.menu().find(line.itemId());
     if (found.isEmpty()) {
       String detail = "not on the menu of " + restaurant.name();
       issues.add(new QuoteIssue(Code.ITEM_UNKNOWN, pointer + "/itemId", detail));
       return Optional.empty();
     }
-    Menu.Item item = found.get().at(atMillis);
+    Menu.Item item = found.get().item().at(occasion.cookAtMillis()).pricedFor(occasion.service());
+    checkAvailability(found.get(), occasion, pointer + "/itemId", issues);
     if (!item.inStock()) {
       issues.add(
           new QuoteIssue(
@@ -143,6 +160,11 @@ public record Pricing(BuiltInCatalogue catalogue) {
     choices.check(line.choices());
     long unit = Money.sum(item.pricePence(), choices.pence());
     long linePence = Money.times(unit, line.quantity());
+    DietaryInfo.Allergens allergens = DietaryInfo.allergens(item, choices.chosen());
+    // Nobody must rely on what was invented for a real place.
+    boolean isReal = !restaurant.hasInventedMenu();
+    boolean isComplete = allergens.notStatedFor().isEmpty();
+    boolean isPartlyKnown = !isComplete && !allergens.contains().isEmpty();
     QuotedLine quoted =
         new QuotedLine(
             item.id(),
@@ -152,11 +174,12 @@ public record Pricing(BuiltInCatalogue catalogue) {
             linePence,
             choices.names(),
             DietaryInfo.diet(item, choices.chosen()),
-            // Nobody must rely on what was invented for a real place.
-            restaurant.hasInventedMenu() ? null : DietaryInfo.allergens(item, choices.chosen()),
+            isReal && isComplete ? allergens.contains() : null,
             line.note(),
             null,
-            restaurant.headingIfNameIsShared(item).orElse(null));
+            found.get().isNameShared() ? found.get().category().name() : null,
+            choices.variantName(),
+            isReal && isPartlyKnown && occasion.isSeventhLevel() ? allergens : null);
     return Optional.of(new PricedLine(quoted, choices.chosen()));
   }
 
@@ -165,6 +188,26 @@ public record Pricing(BuiltInCatalogue catalogue) {
     return terms.districts().isEmpty()
         ? terms
         : Postcode.parse(request.postcode()).map(to -> terms.in(to.outcode())).orElse(terms);
+  }
+
+  private static void checkAvailability(
+      Menu.Entry dish, Occasion occasion, String pointer, List<QuoteIssue> issues) {
+    String name = dish.item().name();
+    for (Availability limit : dish.limits()) {
+      if (!limit.offers(occasion.service())) {
+        String detail =
+            occasion.service() == FulfilmentType.DELIVERY
+                ? name + " is for collection only"
+                : name + " is for delivery only";
+        issues.add(new QuoteIssue(Code.ITEM_NOT_FOR_SERVICE, pointer, detail));
+        return;
+      }
+      if (!limit.covers(occasion.forMillis())) {
+        String detail = name + " is served only at these times: " + limit.line();
+        issues.add(new QuoteIssue(Code.ITEM_OUTSIDE_HOURS, pointer, detail));
+        return;
+      }
+    }
   }
 
   private static void checkDelivery(

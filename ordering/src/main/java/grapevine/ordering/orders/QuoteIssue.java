@@ -32,6 +32,11 @@ public record QuoteIssue(Code code, String pointer, String detail) {
     TOO_SOON,
     TOO_FAR_AHEAD,
     /** The restaurant takes no more orders for this quarter of an hour. */
-    QUARTER_FULL
+    QUARTER_FULL,
+    CHOICE_SOLD_OUT,
+    /** The hours of the dish or its heading exclude the time that the order is for. */
+    ITEM_OUTSIDE_HOURS,
+    /** The dish is only for collection, or only for delivery. */
+    ITEM_NOT_FOR_SERVICE
   }
 }

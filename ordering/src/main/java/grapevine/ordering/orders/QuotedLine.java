@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
+import grapevine.ordering.restaurants.DietaryInfo;
 import java.util.List;
 
 /**
@@ -19,6 +20,8 @@ import java.util.List;
  *     written
  * @param heading the dish's heading, if another dish of the menu has the same name; else null, and
  *     not written
+ * @param variant the name of the chosen variant, which is among the choices too; else null
+ * @param knownAllergens what is known although {@code allergens} is null; null if nothing is known
  */
 public record QuotedLine(
     String itemId,
@@ -33,12 +36,31 @@ public record QuotedLine(
         List<String> allergens,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordered,
-    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading) {
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) String variant,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DietaryInfo.Allergens knownAllergens) {
 
   public QuotedLine {
     choices = Bounds.list("choices", choices, Bounds.CHOICES);
     diet = diet == null ? null : List.copyOf(diet);
     allergens = allergens == null ? null : List.copyOf(allergens);
+  }
+
+  /** A line with only the fields that feature level 6 has. */
+  public QuotedLine(
+      String itemId,
+      String name,
+      int quantity,
+      long unitPricePence,
+      long linePence,
+      List<String> choices,
+      List<String> diet,
+      List<String> allergens,
+      String note,
+      Integer ordered,
+      String heading) {
+    this(itemId, name, quantity, unitPricePence, linePence, choices, diet, allergens, note, ordered,
+        heading, null, null);
   }
 
   /** A line without diets and allergens. */
@@ -64,10 +86,14 @@ public record QuotedLine(
 
   private QuotedLine with(int count, long pence, String text, Integer first) {
     return new QuotedLine(
-        itemId, name, count, unitPricePence, pence, choices, diet, allergens, text, first, heading);
+        itemId, name, count, unitPricePence, pence, choices, diet, allergens, text, first, heading,
+        variant, knownAllergens);
   }
 
   int level() {
+    if (variant != null || knownAllergens != null) {
+      return FeatureLevel.SEVENTH;
+    }
     if (heading != null) {
       return FeatureLevel.SIXTH;
     }

@@ -1,14 +1,20 @@
 package grapevine.ordering.restaurants;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The diets and allergens of a dish combined with its choices. A dietary claim is made only if it
  * was stated for the dish and every chosen extra: extra cheese on a vegan pizza adds milk, so the
- * pizza is no longer vegan. If a topping has no dietary information, the dish with that topping has
- * none either. Choosing a size does not change the dietary information: a large vegan pizza is
- * vegan.
+ * pizza is no longer vegan. A topping without dietary information leaves the allergens incomplete,
+ * but it never hides those that are known. Choosing a size does not change the dietary information:
+ * a large vegan pizza is vegan. A chosen variant's information replaces the dish's.
  */
 public final class DietaryInfo {
   private static final String VEGETARIAN = "vegetarian";
@@ -16,14 +22,39 @@ public final class DietaryInfo {
 
   private DietaryInfo() {}
 
+  /**
+   * What is known of a dish with its choices.
+   *
+   * @param notStatedFor the names of the dish and the choices whose allergens nobody has stated. If
+   *     there are any, the food may contain more
+   */
+  public record Allergens(List<String> contains, List<String> notStatedFor) {
+    public Allergens {
+      contains = List.copyOf(contains);
+      notStatedFor = List.copyOf(notStatedFor);
+    }
+  }
+
+  /**
+   * What holds for all variants of a dish.
+   *
+   * @param inSome the allergens that only some variants contain
+   */
+  record Common(List<String> diet, List<String> allergens, Boolean isStated, List<String> inSome) {}
+
   public static List<String> diet(Menu.Item item, List<Menu.Choice> chosen) {
-    List<Menu.Choice> choices = parts(item, chosen);
+    Optional<Menu.Choice> variant = Variants.chosen(item, chosen);
+    List<String> base = variant.isPresent() ? variant.get().diet() : item.diet();
+    return suited(base, extras(item, chosen, variant));
+  }
+
+  private static List<String> suited(List<String> base, List<Menu.Choice> choices) {
     List<String> suited =
         DishDetails.DIETS.stream()
-            .filter(diet -> suits(item.diet(), diet))
+            .filter(diet -> suits(base, diet))
             .filter(diet -> choices.stream().allMatch(choice -> suits(choice.diet(), diet)))
             .toList();
-    boolean isVegetarianToldApart = item.diet().contains(VEGETARIAN) || !suited.contains(VEGAN);
+    boolean isVegetarianToldApart = !suited.contains(VEGAN) || base.contains(VEGETARIAN);
     return isVegetarianToldApart
         ? suited
         : suited.stream().filter(diet -> !diet.equals(VEGETARIAN)).toList();
@@ -35,23 +66,73 @@ public final class DietaryInfo {
         && (stated.contains(diet) || (diet.equals(VEGETARIAN) && stated.contains(VEGAN)));
   }
 
-  /** Null unless the allergens of the dish and of each choice are stated. */
-  public static List<String> allergens(Menu.Item item, List<Menu.Choice> chosen) {
-    List<Menu.Choice> choices = parts(item, chosen);
-    boolean isStated =
-        Boolean.TRUE.equals(item.allergensStated())
-            && choices.stream().allMatch(choice -> choice.allergens() != null);
-    return isStated
-        ? Stream.concat(
-                item.allergens().stream(),
-                choices.stream().flatMap(choice -> choice.allergens().stream()))
-            .distinct()
-            .sorted()
-            .toList()
-        : null;
+  public static Allergens allergens(Menu.Item item, List<Menu.Choice> chosen) {
+    Optional<Menu.Choice> variant = Variants.chosen(item, chosen);
+    Set<String> contains = new TreeSet<>(item.allergens());
+    List<String> notStatedFor = new ArrayList<>();
+    List<Menu.Choice> parts = new ArrayList<>(extras(item, chosen, variant));
+    if (variant.isPresent()) {
+      parts.add(0, variant.get());
+    } else if (!Boolean.TRUE.equals(item.allergensStated())
+        || !item.someVariantsContain().isEmpty()) {
+      notStatedFor.add(item.name());
+    }
+    for (Menu.Choice part : parts) {
+      if (part.allergens() == null) {
+        notStatedFor.add(part.name());
+      } else {
+        contains.addAll(part.allergens());
+      }
+    }
+    return new Allergens(List.copyOf(contains), notStatedFor);
   }
 
-  private static List<Menu.Choice> parts(Menu.Item item, List<Menu.Choice> chosen) {
-    return chosen.stream().filter(choice -> !DishSizeDetector.isSameFood(item, choice)).toList();
+  private static List<Menu.Choice> extras(
+      Menu.Item item, List<Menu.Choice> chosen, Optional<Menu.Choice> variant) {
+    return chosen.stream()
+        .filter(choice -> variant.isEmpty() || !choice.id().equals(variant.get().id()))
+        .filter(choice -> !DishSizeDetector.isSameFood(item, choice))
+        .toList();
+  }
+
+  /**
+   * A variant with all that is known of it. It contains the dish's allergens too. A size takes from
+   * the dish what it does not state, but "Chicken" may differ from the dish in unknown ways.
+   */
+  static Menu.Choice inFull(StaffDishView dish, Menu.Choice variant) {
+    boolean isSize = DishSizeDetector.isAmount(variant.name());
+    List<String> own = variant.allergens();
+    Set<String> all = new TreeSet<>(dish.allergens());
+    boolean addsAllergens = own != null && all.addAll(own);
+    boolean isStated = own != null || (isSize && Boolean.TRUE.equals(dish.allergensStated()));
+    return variant.withClaims(
+        variant.diet() == null && isSize && !addsAllergens ? dish.diet() : variant.diet(),
+        isStated ? List.copyOf(all) : null);
+  }
+
+  /**
+   * @param variants each {@link #inFull}; empty for a dish without variants
+   */
+  static Common common(StaffDishView dish, List<Menu.Choice> variants) {
+    if (variants.isEmpty()) {
+      return new Common(dish.diet(), dish.allergens(), dish.allergensStated(), List.of());
+    }
+    List<List<String>> known =
+        variants.stream()
+            .map(variant -> Objects.requireNonNullElse(variant.allergens(), dish.allergens()))
+            .toList();
+    Map<Boolean, List<String>> isInAll =
+        known.stream()
+            .flatMap(List::stream)
+            .distinct()
+            .sorted()
+            .collect(
+                Collectors.partitioningBy(
+                    allergen -> known.stream().allMatch(each -> each.contains(allergen))));
+    return new Common(
+        suited(variants.get(0).diet(), variants),
+        isInAll.get(true),
+        variants.stream().allMatch(variant -> variant.allergens() != null),
+        isInAll.get(false));
   }
 }

@@ -3,19 +3,25 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.FulfilmentType;
 import java.util.List;
 
 /**
  * The details of a dish that are always edited together, so its name and price never come from two
  * different edits. A dish's availability is changed by a separate update.
  *
- * <p>This record's last three fields are null, and omitted from JSON, in data that the first
- * release can read.
+ * <p>The fields from {@code description} on are omitted from JSON in data that the first release
+ * can read.
+ *
+ * <p>The price of a dish with {@link Variants} is derived from their full prices. Its allergens are
+ * contained in every variant, and its diets apply to the sizes that state none.
  *
  * @param description null if there is none
  * @param allergensStated true if somebody has stated that the dish has no allergens. Allergens in
  *     the list are always stated, so then this is null
  * @param options null if they stay as they are
+ * @param optionGroupIds the shared option groups, which customers see after the dish's own options
+ * @param rules null if there are none
  */
 public record DishDetails(
     String category,
@@ -26,7 +32,9 @@ public record DishDetails(
     boolean onMenu,
     @JsonInclude(JsonInclude.Include.NON_NULL) String description,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean allergensStated,
-    @JsonInclude(JsonInclude.Include.NON_NULL) List<Menu.Option> options) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<Menu.Option> options,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> optionGroupIds,
+    @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules) {
   /**
    * The fourteen allergens of UK law, as {@code menus.json} writes them. Front ends accept no
    * others.
@@ -60,6 +68,39 @@ public record DishDetails(
     boolean isNoneStated = allergens.isEmpty() && Boolean.TRUE.equals(allergensStated);
     allergensStated = isNoneStated ? true : null;
     options = options == null ? null : Bounds.list("options", options, Bounds.DISH_OPTIONS);
+    optionGroupIds =
+        Bounds.texts("optionGroupIds", optionGroupIds, Bounds.DISH_OPTIONS, Bounds.ID_CHARS);
+    rules = DishRules.orNull(rules);
+    if (options != null) {
+      if (options.stream().filter(Menu.Option::hasVariants).count() > 1) {
+        throw new IllegalArgumentException("only one option of a dish can hold its variants");
+      }
+      options = options.stream().map(option -> option.map(it -> it.withSoldOut(null))).toList();
+      options = Variants.withFullPrices(options, pricePence);
+      pricePence = Variants.lowest(Variants.of(options), FulfilmentType.DELIVERY).orElse(pricePence);
+      options = Variants.withSurcharges(options, pricePence, FulfilmentType.DELIVERY);
+    }
+  }
+
+  /** A dish without shared option groups and rules. */
+  public DishDetails(
+      String category,
+      String name,
+      long pricePence,
+      List<String> diet,
+      List<String> allergens,
+      boolean onMenu,
+      String description,
+      Boolean allergensStated,
+      List<Menu.Option> options) {
+    this(category, name, pricePence, diet, allergens, onMenu, description, allergensStated, options,
+        List.of(), null);
+  }
+
+  /** The same dish with these shared option groups and rules. */
+  public DishDetails with(List<String> groupIds, DishRules newRules) {
+    return new DishDetails(category, name, pricePence, diet, allergens, onMenu, description,
+        allergensStated, options, groupIds, newRules);
   }
 
   /** The same dish with its diets and allergens in alphabetical order, to be compared. */
@@ -82,7 +123,9 @@ public record DishDetails(
         newOnMenu,
         description,
         allergensStated,
-        options);
+        options,
+        optionGroupIds,
+        rules);
   }
 
   /** Whether an empty list of allergens means that the dish has none. */
@@ -91,7 +134,13 @@ public record DishDetails(
   }
 
   int level() {
-    boolean isFirst = description == null && allergensStated == null && options == null;
+    if (rules != null || !optionGroupIds.isEmpty()) {
+      return FeatureLevel.SEVENTH;
+    }
+    if (options != null) {
+      return options.stream().mapToInt(Menu.Option::level).max().orElse(FeatureLevel.ABOVE_FIRST);
+    }
+    boolean isFirst = description == null && allergensStated == null;
     return isFirst ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 }

@@ -51,7 +51,8 @@ public final class DishSizeDetector {
         && (choice.allergens() == null || choice.allergens().isEmpty())
         && isAmount(choice.name())
         && item.options().stream()
-            .anyMatch(option -> option.choices().contains(choice) && isSizeOf(item.name(), option));
+            .anyMatch(option -> isSizeOf(item.name(), option)
+                && option.choices().stream().anyMatch(each -> each.id().equals(choice.id())));
   }
 
   /**
@@ -63,14 +64,10 @@ public final class DishSizeDetector {
   }
 
   private static Menu.Option withoutMadeUpClaims(Menu.Option option) {
-    if (option.choices().stream().noneMatch(choice -> isMadeUp(option, choice))) {
-      return option;
-    }
-    List<Menu.Choice> choices =
-        option.choices().stream()
-            .map(choice -> isMadeUp(option, choice) ? unstated(choice) : choice)
-            .toList();
-    return new Menu.Option(option.id(), option.name(), option.min(), option.max(), choices);
+    // Variants came after those releases, so somebody has stated what they say.
+    return option.hasVariants()
+        ? option
+        : option.map(choice -> isMadeUp(option, choice) ? unstated(choice) : choice);
   }
 
   /** Imports went by the name of the choice, and the command line by that of the option. */
@@ -84,12 +81,11 @@ public final class DishSizeDetector {
   /** An allergen in the list was put there by the owner. */
   private static Menu.Choice unstated(Menu.Choice choice) {
     List<String> allergens = List.of().equals(choice.allergens()) ? null : choice.allergens();
-    return new Menu.Choice(
-        choice.id(), choice.name(), choice.pricePence(), null, allergens, choice.onMenu());
+    return choice.withClaims(null, allergens);
   }
 
   /** Such as "Large", "12 inch" or "Large (12 inch)", but not "Large with cheese". */
-  private static boolean isAmount(String name) {
+  static boolean isAmount(String name) {
     String text = lower(name).replace('\u201d', '"');
     return BETWEEN_AMOUNTS.matcher(AMOUNT_IN_NAME.matcher(text).replaceAll("")).matches();
   }

@@ -4,8 +4,19 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.text.FoldedText;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A restaurant's menu. The flag {@code demo} marks invented dishes, whose allergen information
@@ -13,44 +24,91 @@ import java.util.List;
  */
 public record Menu(String restaurantId, boolean demo, List<Category> categories) {
   public Menu {
-    categories = List.copyOf(categories);
+    categories = MenuIndex.of(categories);
   }
 
-  /** The menu at this time: dishes that had run out can be back. */
+  /** Finds a dish without reading the others. */
+  public Optional<Entry> find(String itemId) {
+    return MenuIndex.of(categories).find(itemId);
+  }
+
+  /** The menu at this time: what had run out can be back, and dishes can be outside their hours. */
   public Menu at(long atMillis) {
-    boolean isAnyOut =
-        categories.stream()
-            .flatMap(category -> category.items().stream())
-            .anyMatch(item -> item.backAt() != null);
-    return isAnyOut
-        ? new Menu(
-            restaurantId,
-            demo,
-            categories.stream()
-                .map(
-                    category ->
-                        new Category(
-                            category.name(),
-                            category.items().stream().map(item -> item.at(atMillis)).toList()))
-                .toList())
-        : this;
+    return map((category, item) -> item.at(atMillis, category.availability()));
   }
 
-  /** A heading and its dishes in the restaurant's order. */
-  public record Category(String name, List<Item> items) {
-    public Category {
-      items = List.copyOf(items);
+  /** The menu with each dish changed. It is the same object if every dish stays the same object. */
+  Menu map(BiFunction<Category, Item, Item> change) {
+    List<Category> changed =
+        mapped(
+            categories,
+            category -> {
+              List<Item> items = mapped(category.items(), item -> change.apply(category, item));
+              return items == category.items()
+                  ? category
+                  : new Category(category.name(), items, category.availability());
+            });
+    return changed == categories ? this : new Menu(restaurantId, demo, changed);
+  }
+
+  /** Returns the same list if nothing changes, because most menus never do and are read often. */
+  private static <T> List<T> mapped(List<T> all, UnaryOperator<T> change) {
+    List<T> changed = all;
+    for (int i = 0; i < all.size(); i++) {
+      T next = change.apply(all.get(i));
+      if (next != all.get(i)) {
+        changed = changed == all ? new ArrayList<>(all) : changed;
+        changed.set(i, next);
+      }
+    }
+    return changed;
+  }
+
+  /**
+   * A dish and its heading.
+   *
+   * @param isNameShared whether another dish of the menu has the same name
+   */
+  public record Entry(Category category, Item item, boolean isNameShared) {
+    /** The limits of the heading and of the dish. An order must satisfy all of them. */
+    public List<Availability> limits() {
+      Availability own = DishRules.orNone(item.rules()).availability();
+      return own == null && category.availability() == null
+          ? List.of()
+          : Stream.of(category.availability(), own).filter(Objects::nonNull).toList();
     }
   }
 
   /**
-   * A dish; the id is unique within the restaurant.
+   * A heading and its dishes in the restaurant's order.
+   *
+   * @param availability null if the heading does not limit its dishes
+   */
+  public record Category(String name, List<Item> items, @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Availability availability) {
+    public Category {
+      items = List.copyOf(items);
+      availability = Availability.orNull(availability);
+    }
+
+    public Category(String name, List<Item> items) {
+      this(name, items, null);
+    }
+  }
+
+  /**
+   * A dish; the id is unique within the restaurant. The price of a dish with {@link Variants} is
+   * the lowest one, and its diets and allergens are those that hold for all variants.
    *
    * @param portionsLeft null, and not shown, unless they are limited
+   * @param options the dish's own options, and then its shared option groups
    * @param description null if there is none
    * @param allergensStated whether somebody has stated the allergens. If not, an empty list does
    *     not mean that there are none. Null from a replica manager of feature level 1
    * @param backAt when a dish that has run out can be had again; null if that is not known
+   * @param rules null if there are none
+   * @param someVariantsContain the allergens that some variants contain, but not all
+   * @param outsideHours true if the hours of the dish or its heading exclude the time for which the
+   *     menu was read; else null
    */
   public record Item(
       String id,
@@ -64,56 +122,159 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       @JsonInclude(JsonInclude.Include.NON_NULL) String description,
       @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean allergensStated,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String backAt) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) String backAt,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> someVariantsContain,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean outsideHours) {
     public Item {
       diet = List.copyOf(diet);
       allergens = List.copyOf(allergens);
       options = DishSizeDetector.withoutMadeUpClaims(options);
+      rules = DishRules.orNull(rules);
+      someVariantsContain = Bounds.list("allergens", someVariantsContain, Integer.MAX_VALUE);
+      outsideHours = Boolean.TRUE.equals(outsideHours) ? true : null;
+    }
+
+    /** A dish without rules and variants. */
+    public Item(
+        String id,
+        String name,
+        long pricePence,
+        List<String> diet,
+        List<String> allergens,
+        boolean inStock,
+        Integer portionsLeft,
+        List<Option> options,
+        String description,
+        Boolean allergensStated,
+        String backAt) {
+      this(id, name, pricePence, diet, allergens, inStock, portionsLeft, options, description,
+          allergensStated, backAt, null, List.of(), null);
     }
 
     /** The same dish while only so many portions are left. */
     public Item limitedTo(int portions) {
-      return with(inStock && portions > 0, portions, backAt);
+      return with(pricePence, options, inStock && portions > 0, portions, backAt, outsideHours);
     }
 
-    /** The dish at this time: one that had run out can be back. */
+    /**
+     * The dish at this time: the dish or a choice that had run out can be back. A dish is sold out
+     * while too few choices of a required option are left.
+     */
     public Item at(long atMillis) {
-      return backAt == null || Rfc3339.toMillis(backAt) > atMillis
-          ? this
-          : with(true, portionsLeft, null);
+      List<Option> current = mapped(options, option -> option.at(atMillis));
+      boolean isBack = backAt != null && Rfc3339.toMillis(backAt) <= atMillis;
+      boolean hasChoices = true;
+      for (Option option : current) {
+        hasChoices &= !option.lacksChoices();
+      }
+      if (!isBack && hasChoices && current == options) {
+        return this;
+      }
+      return with(
+          pricePence,
+          current,
+          (inStock || isBack) && hasChoices,
+          portionsLeft,
+          isBack || !hasChoices ? null : backAt,
+          outsideHours);
     }
 
-    private Item with(boolean isInStock, Integer portions, String back) {
-      return new Item(
-          id,
-          name,
-          pricePence,
-          diet,
-          allergens,
-          isInStock,
-          portions,
-          options,
-          description,
-          allergensStated,
-          back);
+    private Item at(long atMillis, Availability ofHeading) {
+      Availability own = DishRules.orNone(rules).availability();
+      Item now = at(atMillis);
+      boolean isServed =
+          (own == null || own.covers(atMillis)) && (ofHeading == null || ofHeading.covers(atMillis));
+      return isServed
+          ? now
+          : now.with(pricePence, now.options, now.inStock, portionsLeft, now.backAt, true);
+    }
+
+    /** The dish with the price, and the surcharges of variants, that this service has. */
+    public Item pricedFor(FulfilmentType service) {
+      Long pence = DishRules.orNone(rules).collectionPricePence();
+      if (pence == null || service != FulfilmentType.COLLECTION) {
+        return this;
+      }
+      List<Option> priced = Variants.withSurcharges(options, pence, service);
+      return with(pence, priced, inStock, portionsLeft, backAt, outsideHours);
+    }
+
+    private Item with(
+        long pence,
+        List<Option> offered,
+        boolean isInStock,
+        Integer portions,
+        String back,
+        Boolean isOutsideHours) {
+      return new Item(id, name, pence, diet, allergens, isInStock, portions, offered, description,
+          allergensStated, back, rules, someVariantsContain, isOutsideHours);
     }
   }
 
   /**
    * A group of choices for a dish. The customer must pick from {@code min} to {@code max} different
-   * choices.
+   * choices. A shared option group is an option too; see {@link OptionGroupIds}.
+   *
+   * @param variants true if the choices are the dish's {@link Variants}; else null, and not written
    */
-  public record Option(String id, String name, int min, int max, List<Choice> choices) {
+  public record Option(
+      String id, String name, int min, int max, List<Choice> choices, @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean variants) {
     public Option {
       Bounds.required("id", id, Bounds.ID_CHARS);
       Bounds.required("name", name, Bounds.NAME_CHARS);
       choices = Bounds.list("choices", choices, Bounds.OPTION_CHOICES);
+      variants = Boolean.TRUE.equals(variants) ? true : null;
+      if (variants != null && (min != 1 || max != 1)) {
+        throw new IllegalArgumentException("exactly one variant must be chosen");
+      }
+    }
+
+    /** An option whose choices are not variants. */
+    public Option(String id, String name, int min, int max, List<Choice> choices) {
+      this(id, name, min, max, choices, null);
+    }
+
+    public boolean hasVariants() {
+      return variants != null;
+    }
+
+    public Option withChoices(List<Choice> others) {
+      return others == choices ? this : new Option(id, name, min, max, others, variants);
+    }
+
+    /** The option with each choice changed. */
+    public Option map(UnaryOperator<Choice> change) {
+      return withChoices(mapped(choices, change));
     }
 
     /** The option without the choices that are off the menu. */
     Option onMenu() {
       List<Choice> shown = choices.stream().filter(Choice::isOnMenu).toList();
-      return shown.size() == choices.size() ? this : new Option(id, name, min, max, shown);
+      return shown.size() == choices.size() ? this : withChoices(shown);
+    }
+
+    /** The option at this time: a choice that had run out can be back. */
+    Option at(long atMillis) {
+      return map(
+          choice ->
+              choice.soldOut != null && choice.soldOut.isOverAt(atMillis)
+                  ? choice.withSoldOut(null)
+                  : choice);
+    }
+
+    private boolean lacksChoices() {
+      int left = 0;
+      for (int i = 0; i < choices.size() && left < min; i++) {
+        left += choices.get(i).soldOut == null ? 1 : 0;
+      }
+      return left < min;
+    }
+
+    /** The feature level that the option needs in an operation (R26). */
+    int level() {
+      boolean isSeventh = hasVariants() || choices.stream().anyMatch(Choice::needsSeventhLevel);
+      return isSeventh ? FeatureLevel.SEVENTH : FeatureLevel.ABOVE_FIRST;
     }
   }
 
@@ -124,6 +285,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
    * @param diet the diets that the choice suits; null if not stated
    * @param allergens what the choice adds to the dish's allergens; null if not stated
    * @param onMenu false if the choice cannot be had at the moment; else null, and not written
+   * @param fullPrice what the dish costs as this variant; null if the choice is not a variant
+   * @param pricesByVariant the prices that replace {@code pricePence}, by the variant's name
+   * @param dish the dish of the menu that this choice of a meal deal stands for; else null
+   * @param soldOut null while the choice is in stock. It is read from a register of its own, so
+   *     edits of dishes and groups do not store it
    */
   public record Choice(
       String id,
@@ -133,7 +299,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
           List<String> diet,
       @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           List<String> allergens,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onMenu) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onMenu,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) FullPrice fullPrice,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> pricesByVariant,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DishReference dish,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) SoldOut soldOut) {
     public Choice {
       Bounds.required("id", id, Bounds.ID_CHARS);
       Bounds.required("name", name, Bounds.NAME_CHARS);
@@ -141,6 +311,18 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       diet = diet == null ? null : Bounds.list("diet", diet, Bounds.DISH_WORDS);
       allergens = allergens == null ? null : Bounds.list("allergens", allergens, Bounds.DISH_WORDS);
       onMenu = Boolean.FALSE.equals(onMenu) ? false : null;
+      pricesByVariant = checked(pricesByVariant);
+    }
+
+    /** A choice that has one price and stands for no other dish. */
+    public Choice(
+        String id,
+        String name,
+        long pricePence,
+        List<String> diet,
+        List<String> allergens,
+        Boolean onMenu) {
+      this(id, name, pricePence, diet, allergens, onMenu, null, Map.of(), null, null);
     }
 
     /** A choice of which only the price is known. */
@@ -148,8 +330,107 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       this(id, name, pricePence, null, null, null);
     }
 
+    private static Map<String, Long> checked(Map<String, Long> prices) {
+      if (prices == null || prices.isEmpty()) {
+        return Map.of();
+      }
+      Bounds.texts(
+          "pricesByVariant", List.copyOf(prices.keySet()), Bounds.OPTION_CHOICES, Bounds.NAME_CHARS);
+      Bounds.list("pricesByVariant", new ArrayList<>(prices.values()), Bounds.OPTION_CHOICES)
+          .forEach(pence -> Bounds.pence("pricesByVariant", pence));
+      return Collections.unmodifiableMap(new TreeMap<>(prices));
+    }
+
+    /** What the choice costs with this variant. Case and accents in the name do not matter. */
+    public long priceWith(String variantName) {
+      Long exact = pricesByVariant.get(variantName);
+      if (exact != null || pricesByVariant.isEmpty()) {
+        return exact == null ? pricePence : exact;
+      }
+      String folded = FoldedText.of(variantName);
+      return pricesByVariant.entrySet().stream()
+          .filter(price -> FoldedText.of(price.getKey()).equals(folded))
+          .map(Map.Entry::getValue)
+          .findFirst()
+          .orElse(pricePence);
+    }
+
+    public Choice withPrice(long pence) {
+      return pence == pricePence
+          ? this
+          : new Choice(id, name, pence, diet, allergens, onMenu, fullPrice, pricesByVariant, dish, soldOut);
+    }
+
+    public Choice withClaims(List<String> diets, List<String> contained) {
+      return new Choice(id, name, pricePence, diets, contained, onMenu, fullPrice, pricesByVariant, dish, soldOut);
+    }
+
+    public Choice withFullPrice(FullPrice price) {
+      return new Choice(id, name, pricePence, diet, allergens, onMenu, price, pricesByVariant, dish, soldOut);
+    }
+
+    public Choice withPricesByVariant(Map<String, Long> prices) {
+      return new Choice(id, name, pricePence, diet, allergens, onMenu, fullPrice, prices, dish, soldOut);
+    }
+
+    public Choice withDish(DishReference named) {
+      return new Choice(id, name, pricePence, diet, allergens, onMenu, fullPrice, pricesByVariant, named, soldOut);
+    }
+
+    public Choice withSoldOut(SoldOut state) {
+      return Objects.equals(state, soldOut)
+          ? this
+          : new Choice(id, name, pricePence, diet, allergens, onMenu, fullPrice, pricesByVariant, dish, state);
+    }
+
     boolean isOnMenu() {
       return onMenu == null;
+    }
+
+    private boolean needsSeventhLevel() {
+      return fullPrice != null || !pricesByVariant.isEmpty() || dish != null || soldOut != null;
+    }
+  }
+
+  /**
+   * What a dish costs as one of its variants.
+   *
+   * @param collectionPricePence null if collection costs the same
+   */
+  public record FullPrice(long pricePence, @JsonInclude(JsonInclude.Include.NON_NULL) Long collectionPricePence) {
+    public FullPrice {
+      Bounds.pence("pricePence", pricePence);
+      if (collectionPricePence != null) {
+        Bounds.pence("collectionPricePence", collectionPricePence);
+      }
+    }
+
+    public long pence(FulfilmentType service) {
+      boolean isCollected = service == FulfilmentType.COLLECTION && collectionPricePence != null;
+      return isCollected ? collectionPricePence : pricePence;
+    }
+  }
+
+  /**
+   * Names a dish of the same menu.
+   *
+   * @param variantId the id of one of that dish's variants; null if it has none
+   */
+  public record DishReference(String itemId, @JsonInclude(JsonInclude.Include.NON_NULL) String variantId) {
+    public DishReference {
+      Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+      Bounds.optional("variantId", variantId, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * Marks a choice that has run out.
+   *
+   * @param backAt when the choice can be had again; null if that is not known
+   */
+  public record SoldOut(@JsonInclude(JsonInclude.Include.NON_NULL) String backAt) {
+    boolean isOverAt(long atMillis) {
+      return backAt != null && Rfc3339.toMillis(backAt) <= atMillis;
     }
   }
 }

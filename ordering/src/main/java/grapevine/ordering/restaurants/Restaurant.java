@@ -7,7 +7,6 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.places.OpenDataFetchUpdate.RestaurantFound;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePositionEstimate;
-import grapevine.ordering.text.FoldedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -242,37 +241,7 @@ public record Restaurant(
   }
 
   public Optional<Menu.Item> item(String itemId) {
-    for (Menu.Category category : menu.categories()) {
-      for (Menu.Item item : category.items()) {
-        if (item.id().equals(itemId)) {
-          return Optional.of(item);
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** The dish's heading, if only that tells it from another dish of the menu. */
-  public Optional<String> headingIfNameIsShared(Menu.Item dish) {
-    String name = FoldedText.of(dish.name());
-    String heading = null;
-    boolean isShared = false;
-    for (Menu.Category category : menu.categories()) {
-      for (Menu.Item item : category.items()) {
-        if (item.id().equals(dish.id())) {
-          heading = category.name();
-        } else if (mayFoldTo(name, item.name())) {
-          isShared |= FoldedText.of(item.name()).equals(name);
-        }
-      }
-    }
-    return isShared ? Optional.ofNullable(heading) : Optional.empty();
-  }
-
-  /** Saves folding the whole menu for each line: most names differ in their first letter. */
-  private static boolean mayFoldTo(String folded, String name) {
-    char first = name.isEmpty() ? ' ' : name.charAt(0);
-    return first < 'A' || first > 'Z' || folded.regionMatches(true, 0, name, 0, 1);
+    return menu.find(itemId).map(Menu.Entry::item);
   }
 
   /** The terms that a customer can get whose postcode is not known yet. Never empty. */

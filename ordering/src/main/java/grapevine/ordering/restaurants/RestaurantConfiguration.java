@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OpeningHours;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +18,8 @@ import java.util.Optional;
  * @param pausedUntilMillis the end of the pause, which can be in the past; null if there is none
  * @param profile null from a replica manager of feature level 1
  * @param listed false while the restaurant is off the lists; else null, and not written
+ * @param optionGroups the option groups that dishes share
+ * @param headings the headings that have hours or services of their own
  */
 public record RestaurantConfiguration(
     String restaurantId,
@@ -26,13 +30,31 @@ public record RestaurantConfiguration(
     DeliveryTerms terms,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         RestaurantProfile profile,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean listed) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean listed,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Menu.Option> optionGroups,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeadingRules> headings) {
   public RestaurantConfiguration {
     dishes = List.copyOf(dishes);
     listed = Boolean.FALSE.equals(listed) ? false : null;
+    optionGroups = optionGroups == null ? List.of() : List.copyOf(optionGroups);
+    headings = headings == null ? List.of() : List.copyOf(headings);
   }
 
-  /** The restaurant at this time: dishes that had run out can be back. */
+  /** A restaurant without shared option groups and rules for headings. */
+  public RestaurantConfiguration(
+      String restaurantId,
+      List<StaffDishView> dishes,
+      int added,
+      OpeningHours hours,
+      Long pausedUntilMillis,
+      DeliveryTerms terms,
+      RestaurantProfile profile,
+      Boolean listed) {
+    this(restaurantId, dishes, added, hours, pausedUntilMillis, terms, profile, listed, List.of(),
+        List.of());
+  }
+
+  /** The restaurant at this time: dishes and choices that had run out can be back. */
   public RestaurantConfiguration at(long atMillis) {
     return new RestaurantConfiguration(
         restaurantId,
@@ -42,7 +64,13 @@ public record RestaurantConfiguration(
         pausedUntilMillis,
         terms,
         profile,
-        listed);
+        listed,
+        optionGroups.stream().map(group -> group.at(atMillis)).toList(),
+        headings);
+  }
+
+  public Optional<Menu.Option> optionGroup(String id) {
+    return optionGroups.stream().filter(group -> group.id().equals(id)).findFirst();
   }
 
   public Optional<StaffDishView> dish(String id) {
@@ -54,6 +82,10 @@ public record RestaurantConfiguration(
    * them.
    */
   public List<Menu.Category> categories() {
+    Map<String, Menu.Option> groups = new HashMap<>();
+    optionGroups.forEach(group -> groups.put(group.id(), group.onMenu()));
+    Map<String, Availability> limits = new HashMap<>();
+    headings.forEach(rules -> limits.put(MenuSorting.key(rules.name()), rules.availability()));
     List<Menu.Category> categories = new ArrayList<>();
     for (List<StaffDishView> all :
         MenuSorting.byHeading(dishes, StaffDishView::category).values()) {
@@ -61,7 +93,9 @@ public record RestaurantConfiguration(
       if (!shown.isEmpty()) {
         categories.add(
             new Menu.Category(
-                shown.get(0).category(), shown.stream().map(StaffDishView::item).toList()));
+                shown.get(0).category(),
+                shown.stream().map(dish -> dish.item(groups)).toList(),
+                limits.get(MenuSorting.key(shown.get(0).category()))));
       }
     }
     return categories;

@@ -66,9 +66,15 @@ public sealed interface RestaurantEdit extends Operation {
   /**
    * Replaces the whole menu, in the given order. It contains all existing dishes, including hidden
    * ones. A newer {@link EditDish} still applies to its dish, and a dish that was added
-   * concurrently is kept.
+   * concurrently is kept. The same holds for option groups and for the rules of headings, so a
+   * heading loses its rules by being listed with {@link Availability#ALWAYS}.
    */
-  record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis)
+  record SetMenu(
+      String restaurantId,
+      List<MenuDish> dishes,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Menu.Option> optionGroups,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeadingRules> headings)
       implements RestaurantEdit {
     public static final OperationKind KIND = new OperationKind(29, "menu");
     static final OperationType TYPE =
@@ -78,6 +84,97 @@ public sealed interface RestaurantEdit extends Operation {
     public SetMenu {
       requireRestaurant(restaurantId);
       dishes = Bounds.list("dishes", dishes, Bounds.MENU_DISHES);
+      optionGroups =
+          Bounds.list("optionGroups", optionGroups, Bounds.OPTION_GROUPS).stream()
+              .map(RestaurantEdit::shared)
+              .toList();
+      headings = Bounds.list("headings", headings, Bounds.LIMITED_HEADINGS);
+    }
+
+    /** A menu without shared option groups and rules for headings. */
+    public SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis) {
+      this(restaurantId, dishes, atMillis, List.of(), List.of());
+    }
+
+    @Override
+    public int level() {
+      boolean isSeventh =
+          !optionGroups.isEmpty()
+              || !headings.isEmpty()
+              || dishes.stream().anyMatch(each -> each.dish().level() == FeatureLevel.SEVENTH);
+      return isSeventh ? FeatureLevel.SEVENTH : FeatureLevel.ABOVE_FIRST;
+    }
+  }
+
+  /**
+   * Creates, replaces or deletes an option group that dishes share.
+   *
+   * @param group null to delete the group, which also takes it off its dishes
+   */
+  record SetOptionGroup(String restaurantId, String groupId, Menu.Option group, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(46, "option_group");
+    static final OperationType TYPE =
+        RestaurantKeys.ofMenuPart(
+            "set-option-group", SetOptionGroup.class, KIND, IndexedFields::groupId);
+
+    public SetOptionGroup {
+      requireRestaurant(restaurantId);
+      Bounds.required("groupId", groupId, Bounds.ID_CHARS);
+      if (group != null && !group.id().equals(groupId)) {
+        throw new IllegalArgumentException("groupId must be the id of the group");
+      }
+      group = group == null ? null : shared(group);
+    }
+  }
+
+  /**
+   * Switches a choice in or out of stock. It has a register of its own, so that a cook's switch and
+   * an owner's concurrent edit of the prices both take effect.
+   *
+   * @param itemId the dish whose own option has the choice; null for a choice of a shared group
+   * @param untilMillis as in {@link SetDishAvailability}
+   */
+  record SetChoiceAvailability(
+      String restaurantId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String itemId,
+      String choiceId,
+      boolean inStock,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long untilMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(47, "choice_switched");
+    static final OperationType TYPE =
+        RestaurantKeys.ofMenuPart(
+            "switch-choice",
+            SetChoiceAvailability.class,
+            KIND,
+            fields -> fields.choiceId() == null ? null : key(fields.itemId(), fields.choiceId()));
+
+    public SetChoiceAvailability {
+      requireRestaurant(restaurantId);
+      Bounds.optional("itemId", itemId, Bounds.ID_CHARS);
+      Bounds.required("choiceId", choiceId, Bounds.ID_CHARS);
+    }
+
+    static String key(String itemId, String choiceId) {
+      return itemId == null ? choiceId : itemId + "/" + choiceId;
+    }
+  }
+
+  /** Sets when the dishes under a heading can be ordered. */
+  record SetHeadingRules(
+      String restaurantId, String heading, Availability availability, long atMillis)
+      implements RestaurantEdit {
+    public static final OperationKind KIND = new OperationKind(48, "heading_rules");
+    static final OperationType TYPE =
+        RestaurantKeys.ofMenuPart(
+            "set-heading-rules", SetHeadingRules.class, KIND, IndexedFields::heading);
+
+    public SetHeadingRules {
+      requireRestaurant(restaurantId);
+      Bounds.required("heading", heading, Bounds.NAME_CHARS);
+      Bounds.present("availability", availability);
     }
   }
 
@@ -300,6 +397,14 @@ public sealed interface RestaurantEdit extends Operation {
       requireRestaurant(restaurantId);
       Bounds.optional("account", account, Bounds.ID_CHARS);
     }
+  }
+
+  /** A shared option group as it is stored. */
+  private static Menu.Option shared(Menu.Option group) {
+    if (group.hasVariants()) {
+      throw new IllegalArgumentException("a shared option group cannot hold variants");
+    }
+    return group.map(choice -> choice.withSoldOut(null));
   }
 
   private static void requireRestaurant(String restaurantId) {

@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.IndexedFields;
@@ -7,6 +8,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -55,17 +57,36 @@ public final class RestaurantKeys {
       Class<? extends Operation> type,
       OperationKind kind,
       ToLongBiFunction<String, String> register) {
+    return ofPart(op, type, kind, IndexedFields::itemId, register);
+  }
+
+  /** An edit of a part of the menu that came with feature level 7, such as an option group. */
+  static OperationType ofMenuPart(
+      String op,
+      Class<? extends Operation> type,
+      OperationKind kind,
+      Function<IndexedFields, String> part) {
+    return ofPart(op, type, kind, part, (restaurantId, id) -> kind.register(restaurantId + "/" + id))
+        .since(FeatureLevel.SEVENTH);
+  }
+
+  private static OperationType ofPart(
+      String op,
+      Class<? extends Operation> type,
+      OperationKind kind,
+      Function<IndexedFields, String> part,
+      ToLongBiFunction<String, String> register) {
     return new OperationType(
         op,
         type,
         kind,
         fields ->
-            fields.restaurantId() == null || fields.itemId() == null
+            fields.restaurantId() == null || part.apply(fields) == null
                 ? Optional.empty()
                 : Optional.of(
                     new IndexEntry(
                         kind,
-                        register.applyAsLong(fields.restaurantId(), fields.itemId()),
+                        register.applyAsLong(fields.restaurantId(), part.apply(fields)),
                         editsOf(fields.restaurantId()),
                         fields.lamport())));
   }

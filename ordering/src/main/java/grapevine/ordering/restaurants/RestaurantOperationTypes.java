@@ -21,6 +21,9 @@ public final class RestaurantOperationTypes {
           RestaurantEdit.AddDish.TYPE,
           RestaurantEdit.EditDish.TYPE,
           RestaurantEdit.SetDishAvailability.TYPE,
+          RestaurantEdit.SetOptionGroup.TYPE,
+          RestaurantEdit.SetChoiceAvailability.TYPE,
+          RestaurantEdit.SetHeadingRules.TYPE,
           SetFavourite.TYPE);
 
   private RestaurantOperationTypes() {}

@@ -3,12 +3,17 @@ package grapevine.ordering.restaurants;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A dish as its restaurant's staff see it. The dish may currently be hidden from the menu.
  *
+ * @param options the dish's own options, without its shared option groups
  * @param description null if there is none
  * @param allergensStated as in {@link Menu.Item}
  * @param backAt until when a dish that is not in stock has run out; null if that is not known
@@ -26,11 +31,14 @@ public record StaffDishView(
     @JsonInclude(JsonInclude.Include.NON_NULL) String description,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean allergensStated,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String backAt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String backAt,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> optionGroupIds,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DishRules rules) {
   public StaffDishView {
     diet = List.copyOf(diet);
     allergens = List.copyOf(allergens);
     options = DishSizeDetector.withoutMadeUpClaims(options);
+    optionGroupIds = optionGroupIds == null ? List.of() : List.copyOf(optionGroupIds);
   }
 
   /** A dish that is on the menu. */
@@ -47,7 +55,9 @@ public record StaffDishView(
         item.options(),
         item.description(),
         item.allergensStated(),
-        item.backAt());
+        item.backAt(),
+        List.of(),
+        item.rules());
   }
 
   /** A new dish. */
@@ -73,7 +83,9 @@ public record StaffDishView(
         details.options() == null ? optionsBefore : details.options(),
         details.description(),
         details.statesAllergens(),
-        backAt);
+        backAt,
+        details.optionGroupIds(),
+        details.rules());
   }
 
   /** The details without the options: an edit with them changes nothing. */
@@ -95,7 +107,9 @@ public record StaffDishView(
         onMenu,
         description,
         allergensStated,
-        withOptions);
+        withOptions,
+        optionGroupIds,
+        rules);
   }
 
   public StaffDishView editedTo(DishDetails details) {
@@ -106,42 +120,64 @@ public record StaffDishView(
    * @param until when it is in stock again; null if that is not known
    */
   public StaffDishView switchedTo(boolean isInStock, String until) {
-    return new StaffDishView(
-        id,
-        category,
-        name,
-        pricePence,
-        diet,
-        allergens,
-        onMenu,
-        isInStock,
-        options,
-        description,
-        allergensStated,
-        until);
+    return with(isInStock, until, options, optionGroupIds);
   }
 
-  /** The dish as customers see it, without choices that are off the menu. */
-  public Menu.Item item() {
-    List<Menu.Option> shown = options.stream().map(Menu.Option::onMenu).toList();
+  StaffDishView withOptions(List<Menu.Option> own, List<String> groupIds) {
+    return with(inStock, backAt, own, groupIds);
+  }
+
+  private StaffDishView with(
+      boolean isInStock, String until, List<Menu.Option> own, List<String> groupIds) {
+    return new StaffDishView(id, category, name, pricePence, diet, allergens, onMenu, isInStock, own,
+        description, allergensStated, until, groupIds, rules);
+  }
+
+  /**
+   * The dish as customers see it, without choices that are off the menu.
+   *
+   * @param groups the restaurant's shared option groups by id, as customers see them
+   */
+  public Menu.Item item(Map<String, Menu.Option> groups) {
+    List<Menu.Option> shown =
+        Stream.concat(
+                options.stream().map(Menu.Option::onMenu),
+                optionGroupIds.stream().map(groups::get).filter(Objects::nonNull))
+            .toList();
     // Nobody can order a dish whose required choices are off the menu.
     boolean hasChoices = shown.stream().allMatch(option -> option.choices().size() >= option.min());
+    shown = Variants.map(shown, variant -> DietaryInfo.inFull(this, variant));
+    List<Menu.Choice> variants = Variants.of(shown);
+    long pence = Variants.lowest(variants, FulfilmentType.DELIVERY).orElse(pricePence);
+    DietaryInfo.Common common = DietaryInfo.common(this, variants);
     return new Menu.Item(
         id,
         name,
-        pricePence,
-        diet,
-        allergens,
+        pence,
+        common.diet(),
+        common.allergens(),
         inStock && hasChoices,
         null,
-        shown,
+        Variants.withSurcharges(shown, pence, FulfilmentType.DELIVERY),
         description,
-        allergensStated,
-        hasChoices ? backAt : null);
+        common.isStated(),
+        hasChoices ? backAt : null,
+        variants.isEmpty() ? rules : rulesWith(variants),
+        common.inSome(),
+        null);
   }
 
-  /** The dish at this time: one that had run out can be back. */
+  private DishRules rulesWith(List<Menu.Choice> variants) {
+    boolean differs = variants.stream().anyMatch(it -> it.fullPrice().collectionPricePence() != null);
+    return DishRules.orNone(rules)
+        .withCollectionPrice(
+            differs ? Variants.lowest(variants, FulfilmentType.COLLECTION).orElseThrow() : null);
+  }
+
+  /** The dish at this time: the dish or a choice that had run out can be back. */
   public StaffDishView at(long atMillis) {
-    return backAt == null || Rfc3339.toMillis(backAt) > atMillis ? this : switchedTo(true, null);
+    StaffDishView now =
+        withOptions(options.stream().map(option -> option.at(atMillis)).toList(), optionGroupIds);
+    return backAt == null || Rfc3339.toMillis(backAt) > atMillis ? now : now.switchedTo(true, null);
   }
 }

@@ -4,8 +4,6 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,16 +43,7 @@ public final class StockStorageSchema {
 
     /** The menu with the portions that are left. */
     public Menu applyTo(Menu menu) {
-      if (portions.isEmpty()) {
-        return menu;
-      }
-      List<Menu.Category> categories = new ArrayList<>();
-      for (Menu.Category category : menu.categories()) {
-        categories.add(
-            new Menu.Category(
-                category.name(), category.items().stream().map(this::limited).toList()));
-      }
-      return new Menu(menu.restaurantId(), menu.demo(), categories);
+      return portions.isEmpty() ? menu : menu.map((category, item) -> limited(item));
     }
 
     private Menu.Item limited(Menu.Item item) {

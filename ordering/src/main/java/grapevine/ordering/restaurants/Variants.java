@@ -1,0 +1,65 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Money;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+
+/**
+ * The prices of a dish's variants. The variants are the choices of the one option that is marked
+ * {@code variants}. The dish costs as much as its cheapest variant, and each variant's {@code
+ * pricePence} is the surcharge, so clients that know nothing of variants add up the right price.
+ */
+public final class Variants {
+  private Variants() {}
+
+  /** The variants among these options; empty if there are none. */
+  public static List<Menu.Choice> of(List<Menu.Option> options) {
+    for (Menu.Option option : options) {
+      if (option.hasVariants()) {
+        return option.choices();
+      }
+    }
+    return List.of();
+  }
+
+  /** The variant among the choices; empty if the dish has no variants, or none is chosen. */
+  public static Optional<Menu.Choice> chosen(Menu.Item item, List<Menu.Choice> chosen) {
+    for (Menu.Choice variant : of(item.options())) {
+      if (chosen.stream().anyMatch(choice -> choice.id().equals(variant.id()))) {
+        return Optional.of(variant);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The options with each variant changed. */
+  public static List<Menu.Option> map(List<Menu.Option> options, UnaryOperator<Menu.Choice> change) {
+    return options.stream().map(option -> option.hasVariants() ? option.map(change) : option).toList();
+  }
+
+  /** Gives a full price to each variant that states only its surcharge. */
+  static List<Menu.Option> withFullPrices(List<Menu.Option> options, long dishPence) {
+    return map(
+        options,
+        variant ->
+            variant.fullPrice() != null
+                ? variant
+                : variant.withFullPrice(
+                    new Menu.FullPrice(Money.sum(dishPence, variant.pricePence()), null)));
+  }
+
+  /** The lowest full price for this service; empty without variants. */
+  static OptionalLong lowest(List<Menu.Choice> variants, FulfilmentType service) {
+    return variants.stream().mapToLong(variant -> variant.fullPrice().pence(service)).min();
+  }
+
+  /** Sets each variant's surcharge to what it costs more than the dish. */
+  static List<Menu.Option> withSurcharges(
+      List<Menu.Option> options, long dishPence, FulfilmentType service) {
+    return map(
+        options, variant -> variant.withPrice(variant.fullPrice().pence(service) - dishPence));
+  }
+}

@@ -3258,6 +3258,141 @@ paths:
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
 
+  '/v1/restaurants/{restaurantId}/public-offers':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listPublicOffers
+      tags: [restaurants]
+      summary: List the offers that a shop shows today
+      x-roles: [anybody]
+      description: The list has the ACTIVE offers that are automatic or show their code, whatever their hours. It is empty below feature level 7.
+      responses:
+        '200':
+          description: The offers, oldest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Offers'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/offers':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listOffers
+      tags: [kitchen]
+      summary: List all offers of a restaurant (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      description: Vouchers have their own list. Offers need feature level 7.
+      responses:
+        '200':
+          description: The offers, oldest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Offers'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      operationId: createOffer
+      tags: [kitchen]
+      summary: Create an offer (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      description: A restaurant can have 100 offers. This request does not need a majority of the replica managers.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OfferRequest'}
+            example: {name: 20 % off collection, reward: {type: PERCENT, percent: 20}, conditions: {minimumPence: 2000, service: COLLECTION}}
+      responses:
+        '201':
+          description: The offer.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Offer'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/OfferRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/offers/{offerId}':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {name: offerId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: offer_1},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: replaceOffer
+      tags: [kitchen]
+      summary: Replace or pause an offer (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      description: The offer keeps its uses, and its customers keep their counted orders. Orders that are placed already keep their discount.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OfferRequest'}
+            example: {name: 20 % off collection, reward: {type: PERCENT, percent: 20}, conditions: {minimumPence: 2000, service: COLLECTION}}
+      responses:
+        '200':
+          description: The offer.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Offer'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOffer'}
+        '409': {$ref: '#/components/responses/OfferRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      operationId: deleteOffer
+      tags: [kitchen]
+      summary: Delete an offer (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The remaining offers. An unknown id changes nothing.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Offers'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   '/v1/restaurants/{restaurantId}/vouchers':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -5878,6 +6013,18 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [VOUCHER_TAKEN]}}}]}}}
+    OfferRefused:
+      description: Another offer or a voucher has this code, or the restaurant has 100 offers.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [VOUCHER_TAKEN, OFFERS_FULL]}}}]}}}
+    NoSuchOffer:
+      description: No such restaurant or offer.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [RESTAURANT_UNKNOWN, OFFER_UNKNOWN]}}}]}}}
     NoOwnVoucher:
       description: Another voucher has this code, or the restaurant has issued too many vouchers.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -7045,6 +7192,9 @@ components:
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
           description: The payment methods that this basket can use now. Absent if the restaurant has not set its payment methods}
         issues: {type: array, items: {$ref: '#/components/schemas/QuoteIssue'}}
+        offerHints: {type: array, items: {$ref: '#/components/schemas/OfferHint'},
+          description: "Why the request's code does not apply, the nearest offer that the basket has not reached, the progress of each offer for every
+            nth order, and offers that need a majority. Absent if there is nothing to say. The offers that apply are in `breakdown.offers`"}
         arrival: {$ref: '#/components/schemas/Arrival', description: Absent if the restaurant takes no orders for the requested time}
     TelephoneQuote:
       type: object
@@ -7089,7 +7239,7 @@ components:
         code:
           enum: [BASKET_EMPTY, ITEM_UNKNOWN, ITEM_OUT_OF_STOCK, QUANTITY_INVALID, CHOICE_UNKNOWN, CHOICE_REPEATED, CHOICES_TOO_FEW,
             CHOICES_TOO_MANY, BELOW_MINIMUM, POSTCODE_REQUIRED, POSTCODE_INVALID, POSTCODE_UNKNOWN, OUT_OF_AREA, CLOSED, VOUCHER_UNKNOWN,
-            VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL,
+            VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, VOUCHER_NOT_APPLICABLE, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL,
             CHOICE_SOLD_OUT, ITEM_OUTSIDE_HOURS, ITEM_NOT_FOR_SERVICE]
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) into the request'}
         detail: {type: string}
@@ -7257,6 +7407,7 @@ components:
       required: [currency]
       properties:
         currency: {type: string, description: 'The ISO 4217 code, such as GBP'}
+        offers: {$ref: '#/components/schemas/AppliedOffers'}
         lines:
           type: array
           description: 'The amounts, less the discounts, add up to the total. May be absent if nothing has a rate and the discount is not for the
@@ -7391,6 +7542,7 @@ components:
         serviceFeePence: {$ref: '#/components/schemas/Pence'}
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
+        offers: {$ref: '#/components/schemas/AppliedOffers'}
         vat: {$ref: '#/components/schemas/VatShares', description: Empty if the seller had no VAT number when the order was placed}
         paid:
           type: array
@@ -7415,6 +7567,14 @@ components:
         deliveryFeePence: {type: integer, minimum: 0}
         serviceFeePence: {type: integer, minimum: 0, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
         discountPence: {type: integer, minimum: 0}
+        offers:
+          type: array
+          description: What each offer and voucher cost in completed orders, the dearest first. Absent if there are none, and below feature level 7
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, name, orders, discountPence]
+            properties: {id: {type: string}, name: {type: string, description: As in its most recent order}, orders: {type: integer}, discountPence: {type: integer}}
         open: {type: integer, minimum: 0, description: 'Orders that are not finished yet'}
         ledger: {$ref: '#/components/schemas/LedgerReport', description: 'Absent below feature level 7'}
         money: {$ref: '#/components/schemas/MoneyTaken', description: 'Absent below feature level 6'}
@@ -7870,6 +8030,132 @@ components:
       properties:
         driver: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}],
           description: The name of one of the restaurant's drivers. The default is the caller}
+
+    # Offers.
+    DishSelection:
+      type: object
+      additionalProperties: false
+      description: The dishes with these ids, and all dishes under these headings. At least one dish or heading is required.
+      properties:
+        itemIds: {type: [array, 'null'], maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
+        headings: {type: [array, 'null'], maxItems: 100, items: {type: string, minLength: 1, maxLength: 100}}
+    RewardType:
+      enum: [FREE_DISH, CHEAPEST_FREE, PERCENT, AMOUNT, FREE_DELIVERY]
+      description: >-
+        FREE_DISH: the cheapest portion of `dishes` in the basket is free, with its choices; the customer adds it. CHEAPEST_FREE: the portions are
+        sorted by price, dearest first, and the last of every `count` is free. Combined offers apply in the order of this list, those for particular
+        dishes first, each to what the others have left to pay.
+    Reward:
+      type: object
+      additionalProperties: false
+      required: [type]
+      properties:
+        type: {$ref: '#/components/schemas/RewardType'}
+        percent: {type: [integer, 'null'], minimum: 1, maximum: 100, description: Only for PERCENT. The discount is rounded down}
+        pence: {type: [integer, 'null'], minimum: 1, maximum: 10000000, description: Only for AMOUNT}
+        count: {type: [integer, 'null'], minimum: 2, maximum: 99, description: 'Only for CHEAPEST_FREE; 3 means three for the price of two'}
+        maxPence: {type: [integer, 'null'], minimum: 1, maximum: 10000000, description: The most that the reward takes off one order}
+        dishes: {anyOf: [{$ref: '#/components/schemas/DishSelection'}, {type: 'null'}],
+          description: 'What the reward is taken off; absent for all the food. Required for FREE_DISH, and not allowed for FREE_DELIVERY'}
+    OfferConditions:
+      type: object
+      additionalProperties: false
+      description: >-
+        An order must meet all the conditions that are present. A free dish does not count towards `minimumPence` or `dishes`, except with
+        `everyNthOrder`. The last four conditions count uses, so an order that gets the reward needs a majority of the replica managers; an order
+        that ends without being completed gives its use back. A guest counts as one customer for as long as the guest id is kept. Automatic offers
+        that depend on the customer do not apply to telephone orders.
+      properties:
+        minimumPence: {type: [integer, 'null'], minimum: 0, maximum: 10000000, description: 'The least that the food must cost, before discounts'}
+        service: {anyOf: [{$ref: '#/components/schemas/Service'}, {type: 'null'}]}
+        dishes: {anyOf: [{$ref: '#/components/schemas/DishSelection'}, {type: 'null'}], description: The basket must hold one of these dishes}
+        firstDay: {type: [string, 'null'], format: date, description: The first business day that the order may be for}
+        lastDay: {type: [string, 'null'], format: date, description: The last business day that the order may be for}
+        firstOrder: {type: [boolean, 'null'], description: Only a customer's first order at the restaurant gets the reward}
+        everyNthOrder: {type: [integer, 'null'], minimum: 2, maximum: 50,
+          description: "10 rewards the order after nine completed orders that met the other conditions. Only the customer's newest 200 orders are
+            searched. Such an offer cannot have a code"}
+        limit: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: 'Uses by all customers together, counted from when a limit is set'}
+        limitPerCustomer: {type: [integer, 'null'], minimum: 1, maximum: 1000000}
+    OfferRequest:
+      type: object
+      additionalProperties: false
+      required: [name, reward]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, description: 'What customers read in the shop, the basket and the receipt'}
+        code: {type: [string, 'null'], description: '3 to 32 letters, digits and dashes, which the customer sends as `voucher`. Absent for an automatic offer'}
+        reward: {$ref: '#/components/schemas/Reward'}
+        conditions: {anyOf: [{$ref: '#/components/schemas/OfferConditions'}, {type: 'null'}]}
+        hours: {anyOf: [{$ref: '#/components/schemas/HoursRequest/properties/hours'}, {type: 'null'}],
+          description: 'When the offer applies, judged by the time that the order is for. Absent for always'}
+        combines: {type: [boolean, 'null'], default: false, description: 'Whether the offer applies on top of others. Of the offers that do not combine, only the best applies'}
+        showsCode: {type: [boolean, 'null'], default: false, description: Whether the shop lists the offer with its code}
+        active: {type: [boolean, 'null'], default: true, description: False pauses the offer}
+    Offer:
+      type: object
+      additionalProperties: false
+      required: [id, name, reward, conditions, combines, showsCode, active, status]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        code: {type: string}
+        reward: {$ref: '#/components/schemas/Reward'}
+        conditions: {$ref: '#/components/schemas/OfferConditions'}
+        hours: {type: object, additionalProperties: {$ref: '#/components/schemas/Spans'}, description: 'By day, from mon to sun'}
+        hoursLine: {type: string, description: 'The same hours as one line, which a request can send as `hours`'}
+        combines: {type: boolean}
+        showsCode: {type: boolean}
+        active: {type: boolean}
+        status: {enum: [ACTIVE, PAUSED, NOT_STARTED, ENDED, USED_UP]}
+        used: {type: integer, minimum: 0, description: Present for the restaurant if the offer has a `limit`}
+        notOnMenu: {type: array, items: {type: string}, description: "For the restaurant: the offer's dish ids and headings that the menu no longer has"}
+    Offers:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Offer'}}
+    AppliedOffers:
+      type: array
+      description: The offers and the voucher whose discounts add up to `discountPence`. Absent if there are none, and below feature level 7.
+      items:
+        type: object
+        additionalProperties: false
+        required: [id, name, type, discountPence]
+        properties:
+          id: {$ref: '#/components/schemas/Id', description: A voucher's id is its code}
+          name: {type: string, description: A voucher's name is its code}
+          code: {type: string, description: Absent for an automatic offer}
+          type: {$ref: '#/components/schemas/RewardType'}
+          percent: {type: integer, description: Only for PERCENT}
+          discountPence: {$ref: '#/components/schemas/Pence'}
+          linePence: {type: array, items: {$ref: '#/components/schemas/Pence'},
+            description: "For a reward on particular dishes: each line's share of the discount, in the order of `lines`"}
+    OfferHint:
+      type: object
+      additionalProperties: false
+      description: Why an offer does not apply to a basket.
+      required: [offerId, name, reward, reason, detail]
+      properties:
+        offerId: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        code: {type: string, description: Present if this is the code that the request has}
+        reward: {$ref: '#/components/schemas/Reward'}
+        reason:
+          enum: [OTHER_RESTAURANT, ENDED, NOT_STARTED, USED_UP, NOT_FIRST_ORDER, OUTSIDE_HOURS, OTHER_SERVICE, DISH_MISSING, BELOW_MINIMUM,
+            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY]
+          description: >-
+            DISH_MISSING: the basket has no dish that the conditions ask for. REWARD_DISH_MISSING: the basket lacks the dishes that the reward is taken
+            off. ORDERS_MISSING: this order counts towards an offer for every nth order. NOTHING_TO_SAVE: for example, delivery is free already.
+            NO_MAJORITY: the offer's uses cannot be counted at the moment, so the basket is priced without it.
+        detail: {type: string, description: A sentence in English}
+        missingPence: {type: integer, minimum: 1, description: 'For BELOW_MINIMUM: how much more the food must cost'}
+        missingPortions: {type: integer, minimum: 1, description: For REWARD_DISH_MISSING}
+        service: {$ref: '#/components/schemas/Service', description: 'For OTHER_SERVICE: the service that the offer is for'}
+        firstDay: {type: string, format: date, description: For NOT_STARTED}
+        everyNthOrder: {type: integer, minimum: 2, description: Present for an offer for every nth order}
+        ordersCounted: {type: integer, minimum: 0,
+          description: 'With `everyNthOrder`: the completed orders since the last reward. The reward is due when this is `everyNthOrder` - 1'}
 
     # Unique names and vouchers.
     NameRequest:
@@ -9107,7 +9393,7 @@ components:
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
         PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ALREADY_CASHED_UP, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
-        SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
+        SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,
         OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,

@@ -37,6 +37,15 @@ public final class Bounds {
   /** Vouchers of one restaurant, with those that have ended. Each takes a code from all others. */
   public static final int RESTAURANT_VOUCHERS = 1_000;
 
+  /** Offers of one restaurant, with those that are paused or have ended. */
+  public static final int OFFERS = 100;
+
+  /** Dishes that one offer names, and likewise headings. */
+  public static final int OFFER_DISHES = 100;
+
+  /** The largest n of an offer for every nth order. */
+  public static final int NTH_ORDER = 50;
+
   /** Orders that a restaurant takes for a quarter of an hour. */
   public static final int QUARTER_ORDERS = 1_000;
 

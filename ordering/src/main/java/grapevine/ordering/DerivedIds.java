@@ -52,6 +52,11 @@ public final class DerivedIds {
     return DISH_PREFIX + callId.base32();
   }
 
+  /** The id of the offer that this call creates. No voucher code looks like it. */
+  public static String offerId(Hash128 callId) {
+    return "offer_" + callId.base32();
+  }
+
   /** The id of the restaurant that the update with this call id opens. */
   public static String restaurantId(Hash128 callId) {
     return RESTAURANT_PREFIX + callId.base32();

@@ -72,6 +72,7 @@ public enum ProblemCode {
       404, "No such restaurant", "Use a restaurant id from GET /v1/restaurants?postcode=..."),
   VOUCHER_UNKNOWN(
       404, "No such voucher", "Check the voucher code. Built-in vouchers cannot be deactivated."),
+  OFFER_UNKNOWN(404, "No such offer", "Use an offer id from the restaurant's list of offers."),
   REVIEW_UNKNOWN(404, "No such review", "Use a review id from the restaurant's list of reviews."),
   REFUND_UNKNOWN(
       404, "No such failed refund", "Use the id of a FAILED refund from the order's payment."),
@@ -135,6 +136,10 @@ public enum ProblemCode {
       409,
       "The restaurant has issued 1,000 vouchers",
       "No more vouchers can be issued. Reuse a voucher that is not used up."),
+  OFFERS_FULL(
+      409,
+      "The restaurant has 100 offers",
+      "Nothing was changed. Delete an offer that you no longer need."),
   MENU_FULL(
       409,
       "The menu is full",

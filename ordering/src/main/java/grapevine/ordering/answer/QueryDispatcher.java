@@ -20,6 +20,8 @@ import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.MessageQueryHandler;
+import grapevine.ordering.offers.ListOffers;
+import grapevine.ordering.offers.OfferReader;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.OfficeQueryHandler;
 import grapevine.ordering.orders.BasketQueryHandler;
@@ -163,6 +165,11 @@ record QueryDispatcher(
     }
     if (query instanceof GetReview asked) {
       return reviews.answer(asked);
+    }
+    if (query instanceof ListOffers asked) {
+      return restaurants.card(asked.restaurantId()).isEmpty()
+          ? BuiltInCatalogueSearch.restaurantUnknown()
+          : new OfferReader(committed, vouchers).answer(asked);
     }
     if (query instanceof ListVouchers asked) {
       return vouchers.answer(asked);

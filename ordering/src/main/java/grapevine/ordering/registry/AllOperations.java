@@ -13,6 +13,7 @@ import grapevine.ordering.mail.MailOperationTypes;
 import grapevine.ordering.messages.MessageOperationTypes;
 import grapevine.ordering.notifications.QueueNotifications;
 import grapevine.ordering.notifications.SaveSendCursor;
+import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.orders.OrderOperationTypes;
 import grapevine.ordering.outbox.OutboxOperationTypes;
@@ -60,6 +61,7 @@ public final class AllOperations implements OperationTypes.Provider {
             List.of(HandInCash.TYPE, CashUpDay.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
+                SetOffer.TYPE,
                 new OperationType("issue-voucher", IssueVoucher.class),
                 new OperationType("end-voucher", EndVoucher.class).since(FeatureLevel.SIXTH)))
         .flatMap(List::stream)

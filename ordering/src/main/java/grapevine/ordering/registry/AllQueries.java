@@ -8,6 +8,7 @@ import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.offers.ListOffers;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.PlaceQuery;
@@ -40,6 +41,7 @@ public final class AllQueries implements Query.Declarations {
         GetReview.class,
         GetVoucher.class,
         ListVouchers.class,
+        ListOffers.class,
         GetTakings.class,
         GetReceipt.class,
         LedgerQuery.class,

@@ -18,7 +18,7 @@ public final class VoucherCodeNormalizer {
         .filter(code -> SPELLING.matcher(code).matches());
   }
 
-  static String require(String typed) {
+  public static String require(String typed) {
     return parse(typed)
         .orElseThrow(
             () ->

@@ -116,7 +116,8 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
         inAll, isCounted ? uses(VoucherStorageSchema.usesKey(code, customerId)) : 0);
   }
 
-  private int uses(String key) throws CommittedState.Outdated {
+  /** The count under a key of {@link VoucherStorageSchema}. */
+  public int uses(String key) throws CommittedState.Outdated {
     return facts.find(key, UsesFact.class).map(UsesFact::uses).orElse(0);
   }
 

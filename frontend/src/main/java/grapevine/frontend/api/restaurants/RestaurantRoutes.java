@@ -27,6 +27,7 @@ public final class RestaurantRoutes {
     new StockApi(calls, operators).addTo(router);
     new RestaurantSettingsApi(calls).addTo(router);
     new VatApi(calls).addTo(router);
+    new OfferApi(calls).addTo(router);
     new OpeningHoursParserApi(calls).addTo(router);
     new MenuFileApi(calls).addTo(router);
   }

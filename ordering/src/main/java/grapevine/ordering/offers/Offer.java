@@ -1,0 +1,84 @@
+package grapevine.ordering.offers;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.InvalidFieldException;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.BusinessDay;
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.vouchers.VoucherCodeNormalizer;
+
+/**
+ * Conditions and one reward. Vouchers are converted to offers when they are read.
+ *
+ * @param id a voucher's id is its code
+ * @param code what the customer must enter; null for an automatic offer
+ * @param hours when the offer applies, judged by the time that the order is for; null for always
+ * @param combines whether the offer applies on top of other offers
+ * @param showsCode whether the shop lists the offer with its code
+ * @param active false while the owner has paused the offer
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Offer(
+    String id,
+    String name,
+    String code,
+    Reward reward,
+    OfferConditions conditions,
+    OpeningHours hours,
+    boolean combines,
+    boolean showsCode,
+    boolean active) {
+
+  public Offer {
+    Bounds.required("id", id, Bounds.ID_CHARS);
+    Bounds.required("name", name, Bounds.NAME_CHARS);
+    code = code == null ? null : VoucherCodeNormalizer.require(code);
+    if (reward == null) {
+      throw new InvalidFieldException("reward", "reward is required");
+    }
+    conditions = conditions == null ? OfferConditions.NONE : conditions;
+    if (code != null && conditions.everyNthOrder() != null) {
+      throw new InvalidFieldException(
+          "code", "an offer for every nth order is automatic, so it cannot have a code");
+    }
+    if (reward.type() == Reward.Type.FREE_DELIVERY
+        && conditions.service() == FulfilmentType.COLLECTION) {
+      throw new InvalidFieldException("reward", "free delivery cannot be a reward for collection");
+    }
+  }
+
+  /** Whether an offer can be used on a business day, whatever the basket holds. */
+  public enum Status {
+    ACTIVE,
+    PAUSED,
+    NOT_STARTED,
+    ENDED,
+    USED_UP
+  }
+
+  /**
+   * @param used how often all customers together have used the offer
+   */
+  public Status status(BusinessDay day, int used) {
+    // Dates in this format sort like text.
+    String date = day.date().toString();
+    if (conditions.lastDay() != null && date.compareTo(conditions.lastDay()) > 0) {
+      return Status.ENDED;
+    }
+    if (!active) {
+      return Status.PAUSED;
+    }
+    if (conditions.firstDay() != null && date.compareTo(conditions.firstDay()) < 0) {
+      return Status.NOT_STARTED;
+    }
+    return conditions.limit() != null && used >= conditions.limit()
+        ? Status.USED_UP
+        : Status.ACTIVE;
+  }
+
+  /** Whether a customer who types this means the offer's code. Dashes are ignored. */
+  public boolean hasCode(String typed) {
+    return code != null && typed != null && code.replace("-", "").equals(typed.replace("-", ""));
+  }
+}

@@ -6530,6 +6530,8 @@ components:
         address: {type: [string, 'null'], maxLength: 500}
         phone: {type: [string, 'null'], maxLength: 100}
         email: {type: [string, 'null'], maxLength: 508, description: The Reply-To address of emails about orders. It is public. Needs feature level 7}
+        customerPhoneOptional: {type: [boolean, 'null'],
+          description: 'The checkout page requires a phone number for a delivery, unless this is true. The API never requires one. Needs feature level 7'}
         postcode: {type: [string, 'null'], maxLength: 100}
         latitude: {type: [number, 'null'], minimum: -90, maximum: 90}
         longitude: {type: [number, 'null'], minimum: -180, maximum: 180}
@@ -6555,6 +6557,7 @@ components:
         address: {type: string}
         phone: {type: string}
         email: {type: string}
+        customerPhoneOptional: {type: boolean, description: Absent if false}
         postcode: {type: string}
         latitude: {type: number, description: Latitude and longitude are absent if only the postcode district is known}
         longitude: {type: number}

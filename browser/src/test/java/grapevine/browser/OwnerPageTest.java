@@ -136,12 +136,14 @@ class OwnerPageTest {
     browser.click("#by-district");
     browser.type("#districts", "dh1, DH7");
     browser.type("#description", "Since 1820");
+    browser.click("#asks-phone:checked");
     browser.click("#save-profile");
     browser.awaitText("#profile-said", "Saved");
     browser.click("#off");
     browser.awaitText("#listed", "is hidden from customers");
     look("profile");
     JsonNode profile = Customer.send("GET", api("/profile"), "");
+    assertThat(profile.path("customerPhoneOptional").asBoolean()).isTrue();
     assertThat(profile.path("outcodes").toString()).isEqualTo("[\"DH1\",\"DH7\"]");
     assertThat(profile.path("cuisines").toString()).isEqualTo("[\"pies\",\"fish-and-chips\"]");
     browser.driver().navigate().refresh();

@@ -151,7 +151,7 @@ final class KitchenKinds {
         isPlaced && some.chance(0.5) ? List.of() : List.of("ZE1"),
         20,
         List.of(),
-        null);
+        null, null);
   }
 
   private static String restaurant(Universe some) {

@@ -93,7 +93,7 @@ class OwnRestaurantsTest {
                 List.of(),
                 20,
                 List.of(),
-                null),
+                null, null),
             1));
     return id;
   }

@@ -83,7 +83,8 @@ function said(profile) {
   const description = field('Description (optional)', {tag: 'textarea', id: 'description', value: profile.description ?? '', rows: 3});
   const delivery = checkbox('We deliver', {id: 'delivery', checked: profile.delivery});
   const collection = checkbox('Customers can collect', {id: 'collection', checked: profile.collection});
-  const how = h('fieldset', {}, h('legend', {}, 'Delivery and collection'), delivery, collection);
+  const asksPhone = checkbox('Customers must give a phone number for a delivery', {id: 'asks-phone', checked: !profile.customerPhoneOptional});
+  const how = h('fieldset', {}, h('legend', {}, 'Delivery and collection'), delivery, collection, Boolean(profile.restaurantId) && asksPhone);
   // Removes the complaint about both boxes as soon as one of them changes.
   how.addEventListener('change', () => delivery.input.setCustomValidity(''));
   const text = each => each.input.value.trim();
@@ -99,7 +100,7 @@ function said(profile) {
       return {
         name: text(name), cuisines: listOf(cuisines.input.value).map(each => each.toLowerCase().replaceAll(' ', '-')),
         phone: text(phone), email: text(email), address: text(street), description: text(description), postcode: text(postcode),
-        delivery: delivery.input.checked, collection: collection.input.checked,
+        delivery: delivery.input.checked, collection: collection.input.checked, customerPhoneOptional: !asksPhone.input.checked,
       };
     },
   };

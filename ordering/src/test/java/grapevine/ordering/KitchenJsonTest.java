@@ -45,7 +45,7 @@ class KitchenJsonTest {
           List.of(),
           20,
           List.of(),
-          null);
+          null, null);
   private static final String DISH =
       "{\"category\":\"Sweet\",\"name\":\"Halwa\",\"pricePence\":390,\"diet\":[\"vegan\"],"
           + "\"allergens\":[\"nuts\"],\"onMenu\":true}";

@@ -129,7 +129,7 @@ public record Restaurant(
             List.of(),
             preparationMinutes,
             List.of(),
-            null);
+            null, null);
   }
 
   /**

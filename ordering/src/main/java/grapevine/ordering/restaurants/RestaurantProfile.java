@@ -23,6 +23,8 @@ import java.util.List;
  * @param fallbackOutcodes the districts, besides its own, that count as within the radius for a
  *     customer whose position is not known; not written if there are none
  * @param email where customers' answers to emails about orders go; null if none is stated
+ * @param customerPhoneOptional true if the checkout lets customers order a delivery without a phone
+ *     number, otherwise null. The API never requires one, because released clients do not.
  */
 public record RestaurantProfile(
     String name,
@@ -39,7 +41,9 @@ public record RestaurantProfile(
     List<String> outcodes,
     int preparationMinutes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fallbackOutcodes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Seventh.class) String email) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Seventh.class) String email,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Seventh.class)
+        Boolean customerPhoneOptional) {
 
   private static final double POLE = 90;
   private static final double DATE_LINE = 180;
@@ -51,6 +55,8 @@ public record RestaurantProfile(
     Bounds.optional("address", address, Bounds.NOTE_CHARS);
     Bounds.optional("phone", phone, Bounds.NAME_CHARS);
     Bounds.optional("email", email, EmailParser.CHARS_MAX);
+    // False is the default, so it is not written and needs no feature level.
+    customerPhoneOptional = Boolean.TRUE.equals(customerPhoneOptional) ? true : null;
     if ((latitude == null) != (longitude == null)) {
       throw new IllegalArgumentException("latitude and longitude must be given together");
     }
@@ -76,7 +82,7 @@ public record RestaurantProfile(
   }
 
   int level() {
-    if (email != null) {
+    if (email != null || customerPhoneOptional != null) {
       return FeatureLevel.SEVENTH;
     }
     return latitude == null || !fallbackOutcodes.isEmpty()

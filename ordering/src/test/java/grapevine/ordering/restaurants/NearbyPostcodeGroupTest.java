@@ -50,6 +50,6 @@ class NearbyPostcodeGroupTest {
             outcodes,
             20,
             List.of(),
-            null));
+            null, null));
   }
 }

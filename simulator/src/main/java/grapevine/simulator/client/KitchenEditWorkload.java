@@ -155,7 +155,7 @@ final class KitchenEditWorkload extends Workload {
             List.of(),
             builtIn.preparationMinutes(),
             List.of(),
-            null),
+            null, null),
         atMillis);
   }
 

@@ -94,7 +94,7 @@ final class StorefrontWorkload extends Workload {
         List.of(district),
         20,
         List.of(),
-        null);
+        null, null);
   }
 
   private void answerReview(SequentialClient manager, Consumer<Boolean> whenDone) {

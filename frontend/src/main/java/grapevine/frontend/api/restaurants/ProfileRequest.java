@@ -34,7 +34,8 @@ public record ProfileRequest(
     List<String> outcodes,
     Integer preparationMinutes,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<String> fallbackOutcodes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String email) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String email,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean customerPhoneOptional) {
   private static final int FIRST_RADIUS_METRES = 3_000;
   private static final int FIRST_PREPARATION_MINUTES = 20;
 
@@ -126,7 +127,8 @@ public record ProfileRequest(
             Bounds.PREPARATION_MINUTES),
         districts(
             "/fallbackOutcodes", fallbackOutcodes, now.map(RestaurantProfile::fallbackOutcodes)),
-        knownEmail(now));
+        knownEmail(now),
+        or(customerPhoneOptional, now.map(RestaurantProfile::customerPhoneOptional), false));
   }
 
   private static <T> T or(T sent, Optional<T> now, T first) {

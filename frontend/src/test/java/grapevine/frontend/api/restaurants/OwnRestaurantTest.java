@@ -137,6 +137,16 @@ class OwnRestaurantTest {
     assertThat(listed(id).isMissingNode()).isFalse();
   }
 
+  @Test
+  void the_owner_makes_the_customers_phone_optional_until_it_is_required_again() {
+    String id = open();
+    String field = "customerPhoneOptional";
+    assertThat(put(id, "/profile", "{}").json().has(field)).isFalse();
+    put(id, "/profile", "{\"customerPhoneOptional\":true}");
+    assertThat(put(id, "/profile", "{\"phone\":\"0191 1\"}").text(field)).isEqualTo("true");
+    assertThat(put(id, "/profile", "{\"customerPhoneOptional\":false}").json().has(field)).isFalse();
+  }
+
   private String open() {
     HttpAnswer opened = frontEnd.post("/v1/restaurants", ANNS, with(UUID.randomUUID().toString()));
     assertThat(opened.status()).isEqualTo(201);

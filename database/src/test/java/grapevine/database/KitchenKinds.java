@@ -5,9 +5,12 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DriverPolicy;
+import grapevine.ordering.restaurants.HeadingRules;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -21,6 +24,7 @@ import java.util.Map;
 
 /** How to make an operation of each kind that restaurants are run by, and favourites. */
 final class KitchenKinds {
+  private static final String GROUP = "group_heat";
   private static final List<String> OFTEN = List.of("17:00", "00:30");
   private static final List<OpeningHours> HOURS =
       List.of(
@@ -89,6 +93,7 @@ final class KitchenKinds {
                 some.chance(0.2) ? null : "acct_" + some.below(3),
                 some.millis()));
     addProfiles(all);
+    addMenuParts(all);
     addShops(all);
     all.put(
         SetVat.class,
@@ -115,6 +120,36 @@ final class KitchenKinds {
                 some.chance(0.3) ? true : null));
   }
 
+  private static void addMenuParts(Map<Class<? extends Operation>, Generator> all) {
+    all.put(
+        RestaurantEdit.SetOptionGroup.class,
+        (some, call) ->
+            new RestaurantEdit.SetOptionGroup(
+                restaurant(some), GROUP, some.chance(0.2) ? null : group(some), some.millis()));
+    all.put(
+        RestaurantEdit.SetChoiceAvailability.class,
+        (some, call) ->
+            new RestaurantEdit.SetChoiceAvailability(
+                restaurant(some), null, GROUP + "_hot", some.chance(0.5), some.millis(), null));
+    all.put(
+        RestaurantEdit.SetHeadingRules.class,
+        (some, call) ->
+            new RestaurantEdit.SetHeadingRules(
+                restaurant(some),
+                some.pick(List.of("Sides", "SIDES")),
+                availability(some),
+                some.millis()));
+  }
+
+  private static Menu.Option group(Universe some) {
+    return new Menu.Option(
+        GROUP, "Heat", 0, 1, List.of(new Menu.Choice(GROUP + "_hot", "Hot", some.below(3))));
+  }
+
+  private static Availability availability(Universe some) {
+    return some.chance(0.2) ? Availability.ALWAYS : new Availability(some.pick(HOURS), List.of());
+  }
+
   private static void addProfiles(Map<Class<? extends Operation>, Generator> all) {
     all.put(
         RestaurantEdit.SetProfile.class,
@@ -130,7 +165,9 @@ final class KitchenKinds {
             new RestaurantEdit.SetMenu(
                 restaurant(some),
                 List.of(new RestaurantEdit.MenuDish(some.pick(Universe.DISHES), dish(some))),
-                some.millis()));
+                some.millis(),
+                some.chance(0.5) ? List.of(group(some)) : List.of(),
+                some.chance(0.5) ? List.of(new HeadingRules("Sides", availability(some))) : List.of()));
   }
 
   /** Near the postcode of {@link ProviderKinds}, so that a search can find it. */
@@ -168,6 +205,8 @@ final class KitchenKinds {
         some.chance(0.7),
         null,
         null,
+        null,
+        some.chance(0.5) ? List.of(GROUP) : List.of(),
         null);
   }
 

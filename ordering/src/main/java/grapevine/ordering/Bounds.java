@@ -67,7 +67,10 @@ public final class Bounds {
   /** 100,000 pounds: no amount a client sends may come near an overflow. */
   public static final long PENCE = 10_000_000;
 
-  /** Dishes that an owner can add to the menu of one restaurant. Built-in dishes do not count. */
+  /**
+   * Dishes that an owner can add one by one to any menu. From feature level 7 on, an owner can add
+   * more while the menu has fewer than {@link #MENU_DISHES}.
+   */
   public static final int DISHES_ADDED = 300;
 
   /** Dishes of a menu that is saved as a whole. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationTypes;
@@ -34,7 +35,7 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
    * @param added how many were added one by one, and are not part of a menu saved since then
    * @param isOwnMenu whether a saved menu has replaced what was invented
    */
-  record Dishes(List<StaffDishView> all, int added, boolean isOwnMenu) {}
+  record Dishes(List<StaffDishView> all, int added, boolean isOwnMenu, List<Menu.Option> optionGroups, List<HeadingRules> headings) {}
 
   Dishes read(List<StaffDishView> builtIn) throws CommittedState.Outdated {
     Optional<ValueWithRow<RestaurantEdit.SetMenu>> saved =
@@ -67,10 +68,13 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
       StaffDishView edited = edited(dishes.get(i), menu, edits.newest(id));
       dishes.set(i, switches.newest(id).map(last -> switched(edited, last.value())).orElse(edited));
     }
-    return new Dishes(
+    Dishes read = new Dishes(
         MenuSorting.afterEdits(unedited, dishes),
         dishes.size() - inMenu,
-        saved.isPresent() && !isAnyClaimInvented(dishes, builtIn));
+        saved.isPresent() && !isAnyClaimInvented(dishes, builtIn),
+        List.of(),
+        List.of());
+    return new MenuPartReader(committed, restaurantId, saved).addTo(read);
   }
 
   /** An import keeps the built-in dishes that its file does not name. */
@@ -98,7 +102,7 @@ record DishReader(CommittedState committed, LastWriteRegisters registers, String
             RestaurantKeys.dishesOf(restaurantId),
             RestaurantEdit.AddDish.KIND,
             ListCursor.START,
-            Bounds.DISHES_ADDED)) {
+            committed.level() < FeatureLevel.SEVENTH ? Bounds.DISHES_ADDED : Bounds.MENU_DISHES)) {
       row.as(RestaurantEdit.AddDish.class)
           // Two restaurants can have the same fingerprint.
           .filter(facts -> facts.restaurantId().equals(restaurantId))

@@ -355,6 +355,11 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
           .orElse(pricePence);
     }
 
+    /** Whether the choice adds to the price of its dish, at least with some variant. */
+    public boolean hasPrice() {
+      return pricePence > 0 || pricesByVariant.values().stream().anyMatch(pence -> pence > 0);
+    }
+
     public Choice withPrice(long pence) {
       return pence == pricePence
           ? this

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A restaurant's settings as its staff see them: the built-in data with the owner's edits.
@@ -71,6 +72,14 @@ public record RestaurantConfiguration(
 
   public Optional<Menu.Option> optionGroup(String id) {
     return optionGroups.stream().filter(group -> group.id().equals(id)).findFirst();
+  }
+
+  /** The dish's own options, and then its shared option groups. */
+  public List<Menu.Option> optionsOf(StaffDishView dish) {
+    return Stream.concat(
+            dish.options().stream(),
+            dish.optionGroupIds().stream().flatMap(id -> optionGroup(id).stream()))
+        .toList();
   }
 
   public Optional<StaffDishView> dish(String id) {

@@ -178,7 +178,9 @@ public final class RestaurantReader {
             pause(id),
             terms(id, before.terms()),
             before.profile(),
-            isListed(id));
+            isListed(id),
+            dishes.optionGroups(),
+            dishes.headings());
     boolean isDemo = named.menu().demo() && !dishes.isOwnMenu();
     return new ConfiguredRestaurant(named.runAs(kitchen, isDemo), Optional.of(kitchen));
   }

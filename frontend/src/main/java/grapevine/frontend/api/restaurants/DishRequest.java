@@ -1,17 +1,18 @@
 package grapevine.frontend.api.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
-import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.restaurants.Variants;
 import grapevine.ordering.text.TextCleaner;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The body of a request that adds or edits a dish. Fields that the request omits keep their value.
@@ -19,6 +20,8 @@ import java.util.Set;
  *
  * @param allergensStated true with an empty list declares that the dish contains none of the
  *     fourteen allergens. Otherwise an empty list means that the allergens are unknown
+ * @param optionGroupIds not written if it is null, like {@code rules}, so that a retry has the hash
+ *     that earlier releases computed
  */
 public record DishRequest(
     String category,
@@ -29,41 +32,85 @@ public record DishRequest(
     List<String> allergens,
     Boolean allergensStated,
     Boolean onMenu,
-    List<Option> options) {
+    List<OptionRequest> options,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<String> optionGroupIds,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Rules rules) {
 
-  /**
-   * @param id left out for a new option; so is a choice's
-   */
-  record Option(String id, String name, Integer min, Integer max, List<Choice> choices) {}
-
-  record Choice(
-      String id,
-      String name,
-      Long pricePence,
-      List<String> diet,
-      List<String> allergens,
-      Boolean onMenu) {}
+  /** The conditions on which a dish is sold; see {@link DishRules}. */
+  record Rules(AvailabilityRequest availability, Long collectionPricePence, Boolean adultsOnly) {
+    DishRules parsed() {
+      return new DishRules(
+          AvailabilityRequest.parse("/rules/availability", availability),
+          collectionPricePence == null
+              ? null
+              : RestaurantEditErrors.pence("/rules/collectionPricePence", collectionPricePence),
+          adultsOnly);
+    }
+  }
 
   /**
    * @param now empty for a new dish
    */
   public DishDetails onto(Optional<StaffDishView> now) {
     List<String> kept = now.map(StaffDishView::allergens).orElse(List.of());
+    List<Menu.Option> offered =
+        options == null
+            ? keptOptions(now)
+            : OptionRequest.ofDish(options, now.map(StaffDishView::options).orElse(List.of()));
+    List<Menu.Choice> variants = offered == null ? List.of() : Variants.of(offered);
+    boolean isPricedByVariants =
+        options != null && options.stream().anyMatch(OptionRequest::statesAllFullPrices);
+    Optional<Long> priceNow = isPricedByVariants ? Optional.of(0L) : now.map(StaffDishView::pricePence);
+    long pence = price("/pricePence", pricePence, priceNow);
+    if (!variants.isEmpty()) {
+      offered = OptionRequest.withFullPrices(offered, options, pence);
+    }
     return new DishDetails(
         text("/category", category, now.map(StaffDishView::category)),
         text("/name", name, now.map(StaffDishView::name)),
-        price("/pricePence", pricePence, now.map(StaffDishView::pricePence)),
+        pence,
         words("/diet", diet, DishDetails.DIETS, now.map(StaffDishView::diet).orElse(List.of())),
         words("/allergens", allergens, DishDetails.ALLERGENS, kept),
         onMenu == null ? now.map(StaffDishView::onMenu).orElse(true) : onMenu,
         RestaurantEditErrors.text(
             "/description", description, now.map(StaffDishView::description), Bounds.TEXT_CHARS),
         isNoneStated(now),
-        options == null ? keptOptions(now) : parsedOptions());
+        offered,
+        optionGroupIds == null
+            ? now.map(StaffDishView::optionGroupIds).orElse(List.of())
+            : checkedGroupIds(),
+        rules(now, !variants.isEmpty()));
   }
 
-  /** The same request with its heading as another dish of the menu spells it. */
+  private List<String> checkedGroupIds() {
+    RestaurantEditErrors.unless(
+        optionGroupIds.size() <= Bounds.DISH_OPTIONS
+            && optionGroupIds.stream().allMatch(Objects::nonNull),
+        "/optionGroupIds",
+        "A dish can have the ids of at most " + Bounds.DISH_OPTIONS + " shared option groups.");
+    return optionGroupIds.stream().distinct().toList();
+  }
+
+  private DishRules rules(Optional<StaffDishView> now, boolean hasVariants) {
+    DishRules all = rules == null ? now.map(StaffDishView::rules).orElse(null) : rules.parsed();
+    RestaurantEditErrors.unless(
+        !hasVariants || DishRules.orNone(all).collectionPricePence() == null,
+        "/rules/collectionPricePence",
+        "A dish with variants has no collection price of its own. Give each variant one instead.");
+    return all;
+  }
+
+  /**
+   * The same request with its heading as another dish of the menu spells it. Refuses option groups
+   * that the menu does not have.
+   */
   DishRequest within(RestaurantConfiguration kitchen, String itemId) {
+    for (int i = 0; optionGroupIds != null && i < optionGroupIds.size(); i++) {
+      RestaurantEditErrors.unless(
+          kitchen.optionGroup(optionGroupIds.get(i)).isPresent(),
+          "/optionGroupIds/" + i,
+          "The menu has no option group with this id.");
+    }
     if (category == null) {
       return this;
     }
@@ -76,7 +123,8 @@ public record DishRequest(
             .findFirst()
             .orElse(category);
     return new DishRequest(
-        heading, name, description, pricePence, diet, allergens, allergensStated, onMenu, options);
+        heading, name, description, pricePence, diet, allergens, allergensStated, onMenu, options,
+        optionGroupIds, rules);
   }
 
   /**
@@ -95,56 +143,7 @@ public record DishRequest(
     return isLeftOut ? now.map(StaffDishView::allergensStated).orElse(null) : allergensStated;
   }
 
-  private List<Menu.Option> parsedOptions() {
-    RestaurantEditErrors.unless(
-        options.size() <= Bounds.DISH_OPTIONS,
-        "/options",
-        "A dish can have at most " + Bounds.DISH_OPTIONS + " options.");
-    Slug optionIds = new Slug(Set.of());
-    Slug choiceIds = new Slug(Set.of());
-    List<Menu.Option> all = new ArrayList<>();
-    for (int i = 0; i < options.size(); i++) {
-      all.add(option("/options/" + i, options.get(i), optionIds, choiceIds));
-    }
-    return all;
-  }
-
-  private static Menu.Option option(String pointer, Option option, Slug optionIds, Slug choiceIds) {
-    RestaurantEditErrors.unless(
-        option != null, pointer, "Each option of a dish needs a name and choices.");
-    String name = text(pointer + "/name", option.name, Optional.empty());
-    List<Choice> sent = option.choices == null ? List.of() : option.choices;
-    RestaurantEditErrors.unless(
-        !sent.isEmpty() && sent.size() <= Bounds.OPTION_CHOICES,
-        pointer + "/choices",
-        "An option needs 1 to " + Bounds.OPTION_CHOICES + " choices.");
-    int min = option.min == null ? 0 : option.min;
-    int max = option.max == null ? sent.size() : option.max;
-    RestaurantEditErrors.unless(
-        min >= 0 && min <= max && max >= 1 && min <= sent.size(),
-        pointer + "/min",
-        "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
-    String id = optionIds.unique(option.id == null ? name : option.id);
-    List<Menu.Choice> choices = new ArrayList<>();
-    for (int i = 0; i < sent.size(); i++) {
-      choices.add(choice(pointer + "/choices/" + i, id, sent.get(i), choiceIds));
-    }
-    return new Menu.Option(id, name, min, max, choices);
-  }
-
-  private static Menu.Choice choice(String pointer, String optionId, Choice choice, Slug ids) {
-    RestaurantEditErrors.unless(choice != null, pointer, "A choice needs a name.");
-    String name = text(pointer + "/name", choice.name, Optional.empty());
-    return new Menu.Choice(
-        ids.unique(choice.id == null ? optionId + "-" + name : choice.id),
-        name,
-        price(pointer + "/pricePence", choice.pricePence, Optional.of(0L)),
-        words(pointer + "/diet", choice.diet, DishDetails.DIETS, null),
-        words(pointer + "/allergens", choice.allergens, DishDetails.ALLERGENS, null),
-        choice.onMenu);
-  }
-
-  private static String text(String pointer, String sent, Optional<String> now) {
+  static String text(String pointer, String sent, Optional<String> now) {
     if (sent == null && now.isPresent()) {
       return now.get();
     }
@@ -156,14 +155,14 @@ public record DishRequest(
     return text;
   }
 
-  private static long price(String pointer, Long sent, Optional<Long> now) {
+  static long price(String pointer, Long sent, Optional<Long> now) {
     if (sent == null && now.isPresent()) {
       return now.get();
     }
     return RestaurantEditErrors.pence(pointer, sent);
   }
 
-  private static List<String> words(
+  static List<String> words(
       String pointer, List<String> sent, List<String> known, List<String> now) {
     if (sent == null) {
       return now;

@@ -15,11 +15,13 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.text.WeeklyHoursParser;
+import java.time.DateTimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +48,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
             "limit",
             "cursor")
         .bind("getRestaurant", this::restaurant)
-        .bind("getMenu", this::menu);
+        .bind("getMenu", this::menu, "wantedAt");
   }
 
   private CompletableFuture<Reply> find(ApiRequest request) {
@@ -101,7 +103,7 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
 
   private CompletableFuture<Reply> menu(ApiRequest request) {
     RestaurantQuery.GetMenu query =
-        new RestaurantQuery.GetMenu(PathIds.restaurant(request), calls.nowMillis());
+        new RestaurantQuery.GetMenu(PathIds.restaurant(request), wantedAt(request.parameters()));
     return calls.answer(
         request,
         call ->
@@ -112,6 +114,15 @@ record RestaurantApi(ClusterEndpointWrapper calls, OpenDataQueries openData) {
                         CompletableFuture.completedFuture(
                             ApiCallContext.understood(query, other).answer().menu()))
                 .thenApply(RestaurantApi::found));
+  }
+
+  private long wantedAt(QueryParameters parameters) {
+    try {
+      long now = calls.nowMillis();
+      return parameters.text("wantedAt").map(Rfc3339::toMillis).orElse(now);
+    } catch (DateTimeException e) {
+      throw QueryParameters.refusal("wantedAt must be a time such as 2026-11-21T18:30:00Z.");
+    }
   }
 
   private static Reply found(byte[] json) {

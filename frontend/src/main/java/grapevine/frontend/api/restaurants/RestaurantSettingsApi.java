@@ -1,5 +1,6 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -35,7 +36,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
 
   void addTo(Router router) {
     router
-        .bind("listDishes", request -> shown(request, RestaurantSettingsApi::dishes))
+        .bind("listDishes", request -> calls.answer(request, RestaurantSettingsApi::listDishes))
         .bind("addDish", calls.write(this::add))
         .bind("getDish", request -> shown(request, kitchen -> dish(request, kitchen)))
         .bind("updateDish", calls.repeatableWrite(this::editDish))
@@ -66,7 +67,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             kitchen -> {
               // A retry must succeed even if the menu is full by now.
-              if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= Bounds.DISHES_ADDED) {
+              if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= addedMax(call, kitchen)) {
                 throw ProblemCode.MENU_FULL.refused();
               }
               DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
@@ -159,7 +160,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
   }
 
   /** Builds the edit from the request and the restaurant's current settings. */
-  private interface Plan<T> {
+  interface Plan<T> {
     RestaurantEdit of(T body, RestaurantConfiguration kitchen);
   }
 
@@ -173,7 +174,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
         .thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
   }
 
-  private <T> CompletableFuture<RestaurantConfiguration> change(
+  static <T> CompletableFuture<RestaurantConfiguration> change(
       ApiCallContext call, Permission needed, Class<T> type, Plan<T> plan) {
     T body = call.body(type);
     return kitchen(call, PathIds.restaurant(call.request()), needed)
@@ -198,7 +199,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
   }
 
   /** Makes the edit and returns the new settings, which may include somebody else's edit. */
-  private CompletableFuture<RestaurantConfiguration> make(
+  static CompletableFuture<RestaurantConfiguration> make(
       ApiCallContext call, Object body, RestaurantEdit edit) {
     return call.update(body, edit)
         .thenCompose(
@@ -214,7 +215,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     return calls.nowMillis();
   }
 
-  private static StaffDishView dish(ApiRequest request, RestaurantConfiguration kitchen) {
+  static StaffDishView dish(ApiRequest request, RestaurantConfiguration kitchen) {
     return requireDish(kitchen, request.capture(1));
   }
 
@@ -222,11 +223,25 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     return kitchen.dish(itemId).orElseThrow(() -> ProblemCode.ITEM_UNKNOWN.refused());
   }
 
-  private static Map<String, Object> dishes(RestaurantConfiguration kitchen) {
+  private static CompletableFuture<Reply> listDishes(ApiCallContext call) {
+    return kitchen(call, PathIds.restaurant(call.request()))
+        .thenApply(kitchen -> Reply.json(200, dishes(call, kitchen)));
+  }
+
+  private static int addedMax(ApiCallContext call, RestaurantConfiguration kitchen) {
+    int room = Bounds.MENU_DISHES - (kitchen.dishes().size() - kitchen.added());
+    return call.level() < FeatureLevel.SEVENTH
+        ? Bounds.DISHES_ADDED
+        : Math.max(Bounds.DISHES_ADDED, room);
+  }
+
+  private static Map<String, Object> dishes(ApiCallContext call, RestaurantConfiguration kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("items", kitchen.dishes());
     shown.put("added", kitchen.added());
-    shown.put("addedMax", Bounds.DISHES_ADDED);
+    shown.put("addedMax", addedMax(call, kitchen));
+    shown.put("optionGroups", kitchen.optionGroups());
+    shown.put("headings", kitchen.headings());
     return shown;
   }
 

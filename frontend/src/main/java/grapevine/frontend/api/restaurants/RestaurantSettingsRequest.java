@@ -68,7 +68,7 @@ public final class RestaurantSettingsRequest {
           last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
           "/lastOrdersMinutes",
           "This value must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
-      return read(DATES, () -> parsed().with(special, last == 0 ? null : last));
+      return read(DATES, () -> parsed(HOURS).with(special, last == 0 ? null : last));
     }
 
     private static int lastOrders(OpeningHours now) {
@@ -90,31 +90,31 @@ public final class RestaurantSettingsRequest {
       return template;
     }
 
-    private OpeningHours parsed() {
-      OpeningHours parsed = read(HOURS, () -> OpeningHours.ofTemplate(week()));
+    OpeningHours parsed(String pointer) {
+      OpeningHours parsed = read(pointer, () -> OpeningHours.ofTemplate(week(pointer)));
       for (List<OpeningHours.Span> day : parsed.week()) {
         unless(
             day.size() <= Bounds.SPANS_A_DAY,
-            HOURS,
+            pointer,
             "A day can have at most " + Bounds.SPANS_A_DAY + " opening periods.");
       }
       Optional<String> overlap = parsed.overlappingDay();
       unless(
           overlap.isEmpty(),
-          HOURS,
+          pointer,
           "Two opening periods overlap on " + overlap.orElse("no day") + ".");
       return parsed;
     }
 
-    private Map<String, List<List<String>>> week() {
+    private Map<String, List<List<String>>> week(String pointer) {
       if (hours instanceof String line) {
         return WeeklyHoursParser.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
       }
       unless(
           hours instanceof Map<?, ?> days && !days.isEmpty(),
-          HOURS,
+          pointer,
           "List the days when the restaurant opens.");
-      return template(HOURS, (Map<?, ?>) hours);
+      return template(pointer, (Map<?, ?>) hours);
     }
 
     private static List<List<String>> spansOf(String parent, String days, Object sent) {

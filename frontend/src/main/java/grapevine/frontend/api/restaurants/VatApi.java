@@ -93,9 +93,9 @@ record VatApi(ClusterEndpointWrapper calls) {
     private Dish shown(StaffDishView dish) {
       Map<String, TaxRate> rates = vat.options().getOrDefault(dish.id(), Map.of());
       List<Option> options = new ArrayList<>();
-      for (Menu.Option group : dish.options()) {
+      for (Menu.Option group : kitchen.optionsOf(dish)) {
         for (Menu.Choice choice : group.choices()) {
-          if (choice.pricePence() > 0) {
+          if (choice.hasPrice()) {
             options.add(
                 new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));
           }

@@ -84,9 +84,9 @@ record VatRequest(
       for (StaffDishView dish : kitchen.dishes()) {
         choices.put(
             dish.id(),
-            dish.options().stream()
+            kitchen.optionsOf(dish).stream()
                 .flatMap(option -> option.choices().stream())
-                .filter(choice -> choice.pricePence() > 0)
+                .filter(Menu.Choice::hasPrice)
                 .map(Menu.Choice::id)
                 .collect(Collectors.toSet()));
       }

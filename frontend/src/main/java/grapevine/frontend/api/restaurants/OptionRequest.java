@@ -1,0 +1,250 @@
+package grapevine.frontend.api.restaurants;
+
+import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.OptionGroupIds;
+import grapevine.ordering.restaurants.Slug;
+import grapevine.ordering.restaurants.Variants;
+import grapevine.ordering.text.FoldedText;
+import grapevine.ordering.text.TextCleaner;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * An option of a dish, or a shared option group, as a client sends it. Released clients send back
+ * options without the fields of feature level 7, so those fields keep their value if they are left
+ * out. They are not written if they are null, so that a retry has the hash that earlier releases
+ * computed.
+ *
+ * @param id left out for a new option; so is a choice's
+ */
+record OptionRequest(
+    String id, String name, Integer min, Integer max, List<Choice> choices, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean variants) {
+
+  /**
+   * @param soldOut ignored, so that a client can send back what it has read
+   */
+  record Choice(
+      String id,
+      String name,
+      Long pricePence,
+      List<String> diet,
+      List<String> allergens,
+      Boolean onMenu,
+      @JsonInclude(JsonInclude.Include.NON_NULL) FullPrice fullPrice,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, Long> pricesByVariant,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Menu.DishReference dish,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Menu.SoldOut soldOut) {}
+
+  /** What a dish costs as one variant. */
+  record FullPrice(Long pricePence, Long collectionPricePence) {
+    Menu.FullPrice parsed(String pointer) {
+      return new Menu.FullPrice(
+          RestaurantEditErrors.pence(pointer + "/pricePence", pricePence),
+          collectionPricePence == null
+              ? null
+              : RestaurantEditErrors.pence(pointer + "/collectionPricePence", collectionPricePence));
+    }
+  }
+
+  /** The own options of a dish. Variants still need {@link #withFullPrices}. */
+  static List<Menu.Option> ofDish(List<OptionRequest> sent, List<Menu.Option> now) {
+    unless(
+        sent.size() <= Bounds.DISH_OPTIONS,
+        "/options",
+        "A dish can have at most " + Bounds.DISH_OPTIONS + " options.");
+    Slug optionIds = new Slug(Set.of());
+    Slug choiceIds = new Slug(Set.of());
+    List<Menu.Option> all = new ArrayList<>();
+    for (int i = 0; i < sent.size(); i++) {
+      String pointer = "/options/" + i;
+      OptionRequest option = sent.get(i);
+      unless(option != null, pointer, "Each option of a dish needs a name and choices.");
+      String name = option.checkedName(pointer);
+      String id = optionIds.unique(option.id == null ? name : option.id);
+      Menu.Option parsed =
+          option.parsed(
+              pointer,
+              id,
+              now.stream().filter(old -> old.id().equals(id)).findFirst(),
+              choice -> choiceIds.unique(choice.id == null ? id + "-" + choice.name : choice.id));
+      unless(
+          !parsed.hasVariants() || Variants.of(all).isEmpty(),
+          pointer + "/variants",
+          "Only one option of a dish can hold its variants.");
+      all.add(parsed);
+    }
+    return all;
+  }
+
+  /**
+   * Gives each variant for which the request states no full price the dish's price plus its
+   * surcharge. It keeps its collection price.
+   *
+   * @param sent null if the request leaves the options as they are
+   */
+  static List<Menu.Option> withFullPrices(
+      List<Menu.Option> options, List<OptionRequest> sent, long dishPence) {
+    List<Menu.Option> priced = new ArrayList<>();
+    for (int i = 0; i < options.size(); i++) {
+      List<Menu.Choice> choices = new ArrayList<>(options.get(i).choices());
+      for (int k = 0; options.get(i).hasVariants() && k < choices.size(); k++) {
+        if (sent == null || sent.get(i).choices.get(k).fullPrice == null) {
+          choices.set(k, repriced(choices.get(k), dishPence + choices.get(k).pricePence()));
+        }
+      }
+      priced.add(options.get(i).withChoices(choices));
+    }
+    return priced;
+  }
+
+  private static Menu.Choice repriced(Menu.Choice variant, long pence) {
+    Menu.FullPrice old = variant.fullPrice();
+    Long collection = old == null ? null : old.collectionPricePence();
+    return variant.withFullPrice(new Menu.FullPrice(pence, collection));
+  }
+
+  /** Whether these are variants that need no price of the dish. */
+  boolean statesAllFullPrices() {
+    return choices.stream().allMatch(choice -> choice.fullPrice != null);
+  }
+
+  /**
+   * A shared option group. A choice keeps its id if it has the id or the name of an existing one,
+   * because baskets and the choice's sold-out switch refer to the id.
+   */
+  Menu.Option group(String groupId, Optional<Menu.Option> now) {
+    unless(
+        !Boolean.TRUE.equals(variants),
+        "/variants",
+        "Variants belong to one dish, so a shared option group cannot hold them.");
+    List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());
+    Set<String> taken = old.stream().map(Menu.Choice::id).collect(Collectors.toCollection(HashSet::new));
+    Set<String> unclaimed = new HashSet<>(taken);
+    Set<String> unnamed = new HashSet<>(taken);
+    if (choices != null) {
+      choices.stream().filter(Objects::nonNull).forEach(choice -> unnamed.remove(choice.id));
+    }
+    Function<Choice, String> idOf =
+        choice -> {
+          if (unclaimed.remove(choice.id)) {
+            return choice.id;
+          }
+          for (Menu.Choice each : old) {
+            if (each.name().equalsIgnoreCase(choice.name.strip()) && unnamed.remove(each.id())) {
+              return each.id();
+            }
+          }
+          String fresh = OptionGroupIds.choice(groupId, choice.name, taken);
+          taken.add(fresh);
+          return fresh;
+        };
+    return parsed("", groupId, now, idOf);
+  }
+
+  private String checkedName(String pointer) {
+    return DishRequest.text(pointer + "/name", name, Optional.empty());
+  }
+
+  private Menu.Option parsed(
+      String pointer, String optionId, Optional<Menu.Option> now, Function<Choice, String> idOf) {
+    String checkedName = checkedName(pointer);
+    List<Choice> sent = choices == null ? List.of() : choices;
+    unless(
+        !sent.isEmpty() && sent.size() <= Bounds.OPTION_CHOICES,
+        pointer + "/choices",
+        "An option needs 1 to " + Bounds.OPTION_CHOICES + " choices.");
+    boolean isVariants = variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
+    int least = Objects.requireNonNullElse(min, isVariants ? 1 : 0);
+    int most = Objects.requireNonNullElse(max, isVariants ? 1 : sent.size());
+    unless(
+        least >= 0 && least <= most && most >= 1 && least <= sent.size(),
+        pointer + "/min",
+        "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
+    unless(
+        !isVariants || (least == 1 && most == 1),
+        pointer + "/min",
+        "A customer chooses exactly one variant, so min and max must be 1.");
+    List<Menu.Choice> old = now.map(Menu.Option::choices).orElse(List.of());
+    Set<String> names = new HashSet<>();
+    List<Menu.Choice> all = new ArrayList<>();
+    for (int i = 0; i < sent.size(); i++) {
+      String at = pointer + "/choices/" + i;
+      Menu.Choice choice = choice(at, sent.get(i), idOf, old, isVariants);
+      // Toppings and orders refer to a variant by its name.
+      unless(
+          !isVariants || names.add(FoldedText.of(choice.name())),
+          at + "/name",
+          "Two variants of a dish cannot have the same name.");
+      all.add(choice);
+    }
+    return new Menu.Option(optionId, checkedName, least, most, all, isVariants);
+  }
+
+  private static Menu.Choice choice(
+      String pointer,
+      Choice sent,
+      Function<Choice, String> idOf,
+      List<Menu.Choice> old,
+      boolean isVariant) {
+    unless(sent != null, pointer, "A choice needs a name.");
+    String name = DishRequest.text(pointer + "/name", sent.name, Optional.empty());
+    String id = idOf.apply(sent);
+    Optional<Menu.Choice> now = old.stream().filter(each -> each.id().equals(id)).findFirst();
+    unless(
+        isVariant || sent.fullPrice == null,
+        pointer + "/fullPrice",
+        "Only a variant has a full price. Set variants to true for its option, or use pricePence.");
+    unless(
+        !isVariant || sent.pricesByVariant == null || sent.pricesByVariant.isEmpty(),
+        pointer + "/pricesByVariant",
+        "A variant cannot have prices by variant. Give it a full price.");
+    Menu.FullPrice fullPrice =
+        sent.fullPrice == null
+            ? now.map(Menu.Choice::fullPrice).orElse(null)
+            : sent.fullPrice.parsed(pointer + "/fullPrice");
+    Map<String, Long> prices =
+        sent.pricesByVariant == null
+            ? now.map(Menu.Choice::pricesByVariant).orElse(Map.of())
+            : prices(pointer + "/pricesByVariant", sent.pricesByVariant);
+    return new Menu.Choice(
+        id,
+        name,
+        DishRequest.price(pointer + "/pricePence", sent.pricePence, Optional.of(0L)),
+        DishRequest.words(pointer + "/diet", sent.diet, DishDetails.DIETS, null),
+        DishRequest.words(pointer + "/allergens", sent.allergens, DishDetails.ALLERGENS, null),
+        sent.onMenu,
+        isVariant ? fullPrice : null,
+        isVariant ? Map.of() : prices,
+        sent.dish == null ? now.map(Menu.Choice::dish).orElse(null) : sent.dish,
+        null);
+  }
+
+  private static Map<String, Long> prices(String pointer, Map<String, Long> sent) {
+    unless(
+        sent.size() <= Bounds.OPTION_CHOICES,
+        pointer,
+        "A choice can have prices for at most " + Bounds.OPTION_CHOICES + " variants.");
+    Map<String, Long> prices = new TreeMap<>();
+    Set<String> names = new HashSet<>();
+    sent.forEach(
+        (variant, pence) -> {
+          String name = DishRequest.text(pointer, TextCleaner.line(variant), Optional.empty());
+          unless(names.add(FoldedText.of(name)), pointer, "Each variant can have only one price.");
+          prices.put(name, RestaurantEditErrors.pence(pointer, pence));
+        });
+    return prices;
+  }
+}

@@ -1,0 +1,141 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.OperationKind;
+import grapevine.ordering.OperationTypes;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters.ValueWithRow;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.text.FoldedText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Reads the parts of one restaurant's menu that dishes share: option groups, the rules of headings,
+ * and the choices that are sold out. For each group and heading, the newest edit wins, whether it
+ * saved that part or the whole menu.
+ *
+ * @param saved the newest menu that was saved as a whole
+ */
+record MenuPartReader(
+    CommittedState committed,
+    String restaurantId,
+    Optional<ValueWithRow<RestaurantEdit.SetMenu>> saved) {
+  private static final int PAGE_ROWS = 1_000;
+
+  /** Adds the shared parts to the dishes. */
+  DishReader.Dishes addTo(DishReader.Dishes dishes) throws CommittedState.Outdated {
+    Map<String, ValueWithRow<RestaurantEdit.SetChoiceAvailability>> switches =
+        newest(
+            RestaurantEdit.SetChoiceAvailability.class,
+            turned -> RestaurantEdit.SetChoiceAvailability.key(turned.itemId(), turned.choiceId()));
+    Map<String, Menu.Option> groups = groups();
+    List<StaffDishView> all = new ArrayList<>();
+    for (StaffDishView dish : dishes.all()) {
+      all.add(
+          switches.isEmpty() && dish.optionGroupIds().isEmpty()
+              ? dish
+              : dish.withOptions(
+                  switched(dish.options(), dish.id(), switches),
+                  dish.optionGroupIds().stream().filter(groups::containsKey).toList()));
+    }
+    return new DishReader.Dishes(
+        all,
+        dishes.added(),
+        dishes.isOwnMenu(),
+        switched(groups.values(), null, switches),
+        headings());
+  }
+
+  /** Those of the saved menu in its order, and then the others by name. */
+  private Map<String, Menu.Option> groups() throws CommittedState.Outdated {
+    Map<String, Menu.Option> groups = new LinkedHashMap<>();
+    saved.ifPresent(menu -> menu.value().optionGroups().forEach(it -> groups.put(it.id(), it)));
+    List<Menu.Option> added = new ArrayList<>();
+    newest(RestaurantEdit.SetOptionGroup.class, RestaurantEdit.SetOptionGroup::groupId)
+        .forEach(
+            (id, edit) -> {
+              Menu.Option group = edit.value().group();
+              if (!groups.containsKey(id)) {
+                Optional.ofNullable(group).ifPresent(added::add);
+              } else if (edit.isNewerThan(saved.orElseThrow())) {
+                groups.compute(id, (any, old) -> group);
+              }
+            });
+    added.sort(Comparator.comparing(group -> FoldedText.of(group.name())));
+    added.forEach(group -> groups.put(group.id(), group));
+    return groups;
+  }
+
+  private List<HeadingRules> headings() throws CommittedState.Outdated {
+    Map<String, HeadingRules> headings = new TreeMap<>();
+    saved.ifPresent(
+        menu -> menu.value().headings().forEach(it -> headings.put(MenuSorting.key(it.name()), it)));
+    newest(RestaurantEdit.SetHeadingRules.class, edit -> MenuSorting.key(edit.heading()))
+        .forEach(
+            (key, edit) -> {
+              if (!headings.containsKey(key) || edit.isNewerThan(saved.orElseThrow())) {
+                headings.put(
+                    key, new HeadingRules(edit.value().heading(), edit.value().availability()));
+              }
+            });
+    return headings.values().stream()
+        .filter(rules -> !rules.availability().equals(Availability.ALWAYS))
+        .toList();
+  }
+
+  /**
+   * @param itemId the dish that owns the options; null for shared groups
+   */
+  private static List<Menu.Option> switched(
+      Collection<Menu.Option> options,
+      String itemId,
+      Map<String, ValueWithRow<RestaurantEdit.SetChoiceAvailability>> switches) {
+    UnaryOperator<Menu.Choice> switched =
+        choice -> {
+          ValueWithRow<RestaurantEdit.SetChoiceAvailability> last =
+              switches.get(RestaurantEdit.SetChoiceAvailability.key(itemId, choice.id()));
+          if (last == null || last.value().inStock()) {
+            return choice;
+          }
+          Long until = last.value().untilMillis();
+          return choice.withSoldOut(
+              new Menu.SoldOut(until == null ? null : Rfc3339.ofMillis(until)));
+        };
+    return options.stream().map(option -> option.map(switched)).toList();
+  }
+
+  /**
+   * The newest edit for each key. No list of the keys exists, so this reads the restaurant's edits
+   * of this kind; {@link RestaurantCaches} keeps the result until the next edit.
+   */
+  private <T extends RestaurantEdit> Map<String, ValueWithRow<T>> newest(
+      Class<T> type, Function<T, String> key) throws CommittedState.Outdated {
+    OperationKind kind = OperationTypes.of(type).kind();
+    long edits = RestaurantKeys.editsOf(restaurantId);
+    Map<String, ValueWithRow<T>> newest = new TreeMap<>();
+    ListCursor after = ListCursor.START;
+    while (true) {
+      List<OperationRow> rows = committed.newest(RowIndex.AUDIENCE, edits, kind, after, PAGE_ROWS);
+      for (OperationRow row : rows) {
+        row.as(type)
+            .filter(edit -> edit.restaurantId().equals(restaurantId))
+            .ifPresent(edit -> newest.putIfAbsent(key.apply(edit), new ValueWithRow<>(edit, row)));
+      }
+      if (rows.size() < PAGE_ROWS) {
+        return newest;
+      }
+      after = ListCursor.at(rows.get(rows.size() - 1));
+    }
+  }
+}

@@ -43,7 +43,7 @@ const belowShop = (view, isWanted = () => true) => async context => {
   const hasWayBack = shop && isWanted();
   return [
     shop?.colour && (hasWayBack || basketNow()?.restaurantId === shop.id) ? h('shop-colour', {'data-colour': shop.colour}) : null,
-    hasWayBack && h('p', {class: 'to-shop'}, h('a', {href: address('menu', shop.id), id: 'to-shop', 'data-icon': 'back'}, shop.name)), content];
+    hasWayBack && h('p', {class: 'to-shop'}, h('a', {href: address('menu', shop.id), id: 'to-shop', 'data-icon': 'back'}, onlyShop ? 'Menu' : shop.name)), content];
 };
 
 /** The shop that the server has sent, if that is the view that is wanted. */

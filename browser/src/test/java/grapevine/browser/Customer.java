@@ -103,7 +103,12 @@ final class Customer {
   /** Waits for the page of a new order and returns its id. */
   static String placed(Browser browser) {
     browser.awaitText("#status", "Placed");
-    return browser.text("#order-id");
+    return orderId(browser);
+  }
+
+  /** The id of the order whose page is open. */
+  static String orderId(Browser browser) {
+    return browser.url().replaceAll(".*/order/([^?]*).*", "$1");
   }
 
   /** Places an order from start to end and returns its id. */

@@ -50,6 +50,34 @@ class CustomerCheckoutTest {
   }
 
   @Test
+  void the_time_comes_after_the_postcode_and_a_name_has_a_whole_line() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    assertThat(browser.find("#time").getLocation().y)
+        .isGreaterThan(browser.find("#deliver-postcode").getLocation().y);
+    browser.type("#deliver-name", "Alexandra Featherstonehaugh-Smith");
+    assertThat(browser.property("#deliver-name", "scrollWidth"))
+        .isEqualTo(browser.property("#deliver-name", "clientWidth"));
+    assertThat(browser.isShown(".for-dish, #tip")).as("fields that few need").isFalse();
+  }
+
+  @Test
+  void a_delivery_needs_a_phone_number_and_a_collection_does_not() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.type("#deliver-phone", " ");
+    browser.click("#place");
+    browser.awaitText("#deliver-phone-wrong", "This is required.");
+    browser.click("input[value=COLLECTION]");
+    browser.awaitText("[for=deliver-phone]", "Phone (optional)");
+    browser.awaitGone("//dt[.='Delivery']");
+    browser.click("#place");
+    Customer.placed(browser);
+    assertThat(browser.text("aside")).doesNotContain("Delivery");
+  }
+
+  @Test
   void why_it_cannot_be_ordered_stands_beside_the_button_and_at_the_field() {
     browser.visit(home + "/#/menu/" + Customer.RESTAURANT + "?postcode=DH1+3LE");
     browser.click("//li[@class='dish']//button[.='Add']");
@@ -144,6 +172,7 @@ class CustomerCheckoutTest {
                 .toString()
                 .split(" "))
         .containsOnly("null");
+    browser.click("#tip-other");
     browser.type("#tip", "50p", Keys.TAB);
     browser.awaitText(".sums", "\u00a30.50");
     browser.type("#tip", "a fiver", Keys.TAB);
@@ -151,6 +180,9 @@ class CustomerCheckoutTest {
     browser.type("#tip", "101", Keys.TAB);
     browser.awaitText("#tip-wrong", "to \u00a3100.00");
     browser.find("form.checkout #tip:invalid");
+    browser.click("#tip-300");
+    browser.awaitText(".sums", "Tip \u00a33.00");
+    assertThat(browser.count("#tip:invalid")).as("a hidden mistake blocks nothing").isZero();
   }
 
   @Test

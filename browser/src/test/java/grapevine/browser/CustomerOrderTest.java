@@ -122,7 +122,7 @@ class CustomerOrderTest {
   void a_lost_answer_and_a_reload_make_one_order() {
     browser.hurry("setTimeout", RETRY_MILLIS);
     readyToPlace();
-    browser.type("#tip", "2", Keys.TAB);
+    browser.click("#tip-200");
     browser.awaitText(".quote", "Tip");
     browser.run(LOSE_ANSWERS);
     browser.click("#place");
@@ -201,10 +201,12 @@ class CustomerOrderTest {
     tabTo("#to-checkout");
     browser.press(Keys.ENTER);
     browser.awaitText("#place", "Place order for");
-    tabTo("#deliver-name");
-    browser.press("Ada King");
     tabTo("#deliver-line1");
     browser.press("1 North Road");
+    tabTo("#deliver-name");
+    browser.press("Ada King");
+    tabTo("#deliver-phone");
+    browser.press("0191 496 0000");
     tabTo("#place");
     browser.press(Keys.ENTER);
 

@@ -29,6 +29,7 @@ class CustomerReturnsTest {
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);
     Customer.sayWhere(browser);
+    browser.click(".add-note");
     browser.type(".for-dish", "No sesame");
     browser.type("#deliver-note", "Nut allergy");
     browser.type("#deliver-doorNote", "Gate 4711");

@@ -68,6 +68,70 @@ class CustomerWordsTest {
   }
 
   @Test
+  void tracking_names_the_shop_once_and_shows_no_id_and_no_role() {
+    String order = Customer.order(browser, home);
+    browser.click("#cancel");
+    browser.click("dialog .main");
+    browser.click("details summary");
+    browser.awaitText("details", "You cancelled the order");
+    assertThat(browser.text("body"))
+        .contains("You placed the order")
+        .containsOnlyOnce("Stack Yard")
+        .doesNotContain(order, "(by the");
+  }
+
+  @Test
+  void a_line_that_has_sold_out_is_marked_and_can_be_removed() {
+    String dish = Workers.dish(home).path("id").asText();
+    Customer.fillBasket(browser, home);
+    browser.click("[data-do=add][data-on=" + dish + "]");
+    put("/menu/items/" + dish + "/stock", "{\"portions\":0}");
+    try {
+      Customer.toCheckout(browser);
+      browser.awaitText(".line.faulty", "sold out");
+      assertThat(browser.count(".line.faulty")).isOne();
+      Workers.look(browser, "a line that is sold out");
+      browser.picture("sold-out-line");
+      browser.click(".line.faulty [data-do=remove]");
+      browser.find("#place:enabled");
+      assertThat(browser.count(".line")).isOne();
+    } finally {
+      put("/menu/items/" + dish + "/stock", "{\"portions\":null}");
+    }
+  }
+
+  @Test
+  void an_owner_can_let_deliveries_go_without_a_phone_number() {
+    put("/profile", "{\"customerPhoneOptional\":true}");
+    try {
+      Customer.fillBasket(browser, home);
+      Customer.toCheckout(browser);
+      browser.awaitText("[for=deliver-phone]", "Phone (optional)");
+      browser.type("#deliver-name", "Ada King");
+      browser.type("#deliver-line1", "1 North Road");
+      browser.click("#place");
+      Customer.placed(browser);
+    } finally {
+      put("/profile", "{\"customerPhoneOptional\":false}");
+    }
+  }
+
+  @Test
+  void no_collection_is_offered_after_closing() {
+    put("/hours", "{\"hours\":{\"mon-sun\":[[\"17:00\",\"22:00\"]]}}");
+    try {
+      Customer.fillBasket(browser, home);
+      Customer.toCheckout(browser);
+      browser.click("#day option:nth-child(3)");
+      browser.awaitText("#time", "22:15");
+      browser.click("input[value=COLLECTION]");
+      browser.awaitText("#time option:last-child", "22:00");
+    } finally {
+      put("/hours", "{\"hours\":{\"mon-sun\":[[\"00:00\",\"00:00\"]]}}");
+    }
+  }
+
+  @Test
   void a_courier_sees_the_number_of_dishes_and_no_estimate_for_food_that_is_ready() {
     String order = Workers.order(home, owner);
     int dishes = Workers.seen(home, order, owner).at("/lines/0/quantity").asInt();

@@ -91,6 +91,7 @@ class DistrictsPageTest {
     browser.click("#place");
     String order = Customer.placed(browser);
     browser.awaitText("#arrival", "Leaves the restaurant");
+    browser.awaitText("#journey", "Allow time for the journey to you.");
     return order;
   }
 

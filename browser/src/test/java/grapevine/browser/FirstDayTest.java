@@ -117,7 +117,7 @@ class FirstDayTest {
     customer.type("#deliver-phone", "0113 496 0000");
     customer.type("#deliver-note", "Extra gravy");
     customer.type("#deliver-doorNote", "Gate code 4711");
-    customer.type("#tip", "2", Keys.TAB);
+    customer.click("#tip-200");
     // The pie, the delivery and the tip: nobody has set a service fee.
     customer.awaitText("#place", "Place order for \u00a310.00");
     customer.click("#place");

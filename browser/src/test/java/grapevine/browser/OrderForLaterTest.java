@@ -56,9 +56,8 @@ class OrderForLaterTest {
     customer.driver().navigate().refresh();
     customer.find("#time:required:valid");
     assertThat(customer.property("#time", "value")).isEqualTo(time);
-    customer.run(
-        "const note = document.querySelector('.for-dish'); note.value = 'Extra crispy';"
-            + " note.dispatchEvent(new Event('change'))");
+    customer.click(".add-note");
+    customer.type(".for-dish", "Extra crispy");
     customer.awaitText("#place", "Place order for");
     customer.click("#place");
     String order = Customer.placed(customer);

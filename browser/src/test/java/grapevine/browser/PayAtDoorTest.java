@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.standin.StripeFaults;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -51,6 +52,7 @@ class PayAtDoorTest {
   @Test
   void the_kitchen_reads_the_sum_and_the_way_and_the_next_checkout_remembers_the_way() {
     toCheckout();
+    customer.click("input[value=CASH]");
     customer.awaitText("#how-to-pay", "You pay at the door, in cash.");
     customer.click("input[value=CARD_AT_DOOR]");
     String sum = customer.text("#total");
@@ -77,6 +79,26 @@ class PayAtDoorTest {
     assertThat(cluster.stripe().ledger().paymentsOf(order)).isEmpty();
     assertThat(customer.complaints()).isEmpty();
     assertThat(worker.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_new_customer_cannot_order_without_seeing_the_payment_methods() {
+    toCheckout();
+    assertThat(customer.count("input[name=way]:checked")).isZero();
+    customer.run("scrollTo(0, 0)");
+    customer.click("#place");
+    customer.find("input[name=way]:focus:invalid");
+    assertThat(Customer.orders(customer, home)).isZero();
+    customer.click("input[value=CASH]");
+    customer.awaitText("#place", "Cash");
+    customer.picture("pay-methods");
+  }
+
+  @Test
+  void a_payment_page_that_comes_late_still_opens_by_itself() {
+    orderOnlineWhileStripeIsDown();
+    cluster.stripe().faults().heal();
+    customer.awaitText("header", "stand-in for Stripe", Duration.ofSeconds(60));
   }
 
   @Test
@@ -107,7 +129,7 @@ class PayAtDoorTest {
               return panel.querySelector('a');
             }));
             """,
-            customer.text("#order-id"),
+            Customer.orderId(customer),
             Customer.RESTAURANT,
             List.of("javascript:void 0//http://", "data:text/html,x", "/pay", home + "/pay"));
     assertThat(offered).isEqualTo(List.of(home + "/pay"));

@@ -145,9 +145,12 @@ class PayOnlineTest {
     customer.awaitText("#awaiting", "Checking your payment");
     customer.awaitTrue("document.querySelector('[data-door]') !== null");
     assertThat(customer.isShown("#pay-now, [data-door]")).isFalse();
+    customer.awaitText("#awaiting", "Was your card declined?");
+    assertThat(customer.property("#pay-again", "href")).endsWith(ledger.payment(order).sessionId());
 
     customer.run("losePatience()");
     customer.find("#pay-now.main");
+    customer.awaitText("#not-received", "If your card was declined");
     customer.find("[data-door=CASH]");
 
     worker.visit(back);
@@ -163,7 +166,7 @@ class PayOnlineTest {
     Customer.toCheckout(customer);
     Customer.sayWhere(customer);
     customer.click("input[value=CASH]");
-    customer.type("#tip", "2", Keys.TAB);
+    customer.click("#tip-200");
     customer.awaitText(".quote", "Tip");
     assertThat(customer.text(".quote")).doesNotContain("Was ");
     customer.click("#place");
@@ -188,6 +191,9 @@ class PayOnlineTest {
     List.of("prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
     customer.awaitText("[aria-current=step]", "Ready");
     customer.awaitText("#shortened", "has removed items from your order: None left, sorry");
+    assertThat(customer.text("aside")).contains("Removed: ").doesNotContain("0 \u00d7");
+    customer.click("a[href='#/orders']");
+    assertThat(customer.text("#orders")).doesNotContain("0 \u00d7");
   }
 
   private void openBoard() {

@@ -28,8 +28,8 @@ const keptBack = ({email, keptBack: last}) => last && notice('warn',
 
 /** The checkout's optional field. Its save() says whether the order can go ahead. */
 export function emailField(leaving) {
-  const email = field('Email (optional)', {id: 'email', ...ADDRESS}, 'We will email your confirmation, and let you know if your order is declined, delayed, changed or refunded.');
-  const element = h('div', {class: 'panel', hidden: true}, email);
+  const email = field('Email (optional)', {id: 'email', ...ADDRESS}, 'We will email your confirmation and any changes to your order.');
+  const element = h('div', {hidden: true}, email);
   let saved = '';
   own(leaving).then(found => {
     element.hidden = !found;

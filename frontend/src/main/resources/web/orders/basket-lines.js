@@ -1,16 +1,19 @@
-// The basket's lines with their dietary and allergen information. That information comes from a quote, because it depends on
-// the chosen options.
+// The basket's lines with what a quote says of them: diets and allergens, which depend on the chosen options, and why a line
+// cannot be ordered.
 
 import {ask, get} from '../shared/api.js';
 import {askBy, facts} from '../shared/dish-facts.js';
-import {fill, h} from '../shared/dom.js';
-import {dishName, money} from '../shared/format.js';
-import {amount, linesOf, setNote} from './basket.js';
+import {button, fill, h} from '../shared/dom.js';
+import {capital, dishName, money} from '../shared/format.js';
+import {amount, basketNow, linesOf, serviceOf, setNote, setQuantity} from './basket.js';
 
 const PATIENCE_MILLIS = 1_000;
 
 /** The facts by line. */
 const known = new Map();
+
+/** What the last quote has against a line, by line. */
+let faults = new Map();
 
 /** Restaurants use the same ids for different dishes. */
 const keyOf = (restaurantId, itemId, choiceNames) => [restaurantId, itemId, ...[...choiceNames].sort()].join('|');
@@ -18,57 +21,98 @@ const keyOf = (restaurantId, itemId, choiceNames) => [restaurantId, itemId, ...[
 /** What a restaurant says of itself. Before an upgrade has ended, restaurants have neither services nor a profile. */
 export const profileOf = ({id, services}) => services ? profile(id) : {};
 
+/** The profile that was read last, so that the checkout need not ask again. */
+let lastProfile = null;
+
 /** Menus and orders are shown without it if it does not arrive. */
 async function profile(restaurantId) {
   try {
-    return await get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/profile`, {patience: PATIENCE_MILLIS});
+    return (lastProfile = await get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/profile`, {patience: PATIENCE_MILLIS}));
   } catch {
     return {};
   }
 }
 
+/** The profile of the basket's restaurant, which the shop has usually read already. */
+export const knownProfile = async restaurantId => lastProfile?.restaurantId === restaurantId ? lastProfile : profile(restaurantId);
+
 /** The number to ask about allergens; null if none is known, or if all allergens are stated. */
 async function phoneFor(restaurantId, lines) {
   // Lines from before the upgrade say nothing of diets.
   const isOpen = lines.some(line => line.diet && !line.allergens);
-  return isOpen ? (await profile(restaurantId)).phone : null;
+  return isOpen ? (await knownProfile(restaurantId)).phone : null;
 }
 
-/** The facts of a line of the basket. They appear as soon as a quote has them. */
-function lineFacts(restaurantId, line) {
-  const key = keyOf(restaurantId, line.itemId, line.choiceNames);
-  return h('span', {'data-line': key}, known.get(key)?.());
-}
-
-/** Shows what a quote says of its lines. */
+/** Shows what a quote of the current basket says of its lines. */
 export async function learnFacts(restaurantId, quote) {
+  const lines = basketNow()?.lines ?? [];
+  faults = new Map(quote.issues.flatMap(issue => {
+    const line = lines[/^\/lines\/(\d+)/.exec(issue.pointer)?.[1]];
+    return line ? [[keyOf(restaurantId, line.itemId, line.choiceNames), issue]] : [];
+  }));
   const phone = await phoneFor(restaurantId, quote.lines);
   for (const line of quote.lines) {
     known.set(keyOf(restaurantId, line.itemId, line.choices), () => facts(line.diet, line.allergens, askBy(phone)));
   }
-  document.querySelectorAll('[data-line]').forEach(element => fill(element, known.get(element.dataset.line)?.()));
+  document.querySelectorAll('[data-line]').forEach(row => row.update());
 }
 
 /** Gets the facts for a basket that has no price yet. Without an answer, the checkout gets them. */
 export async function askFacts(basket, signal) {
+  const lines = linesOf(basket);
   try {
-    // Collection, because a delivery would need a postcode.
-    const quote = await ask('/v1/quotes', {restaurantId: basket.restaurantId, service: 'COLLECTION', lines: linesOf(basket)},
-      {signal, patience: PATIENCE_MILLIS});
-    await learnFacts(basket.restaurantId, quote);
+    const quote = await ask('/v1/quotes', {restaurantId: basket.restaurantId, service: serviceOf(basket), lines}, {signal, patience: PATIENCE_MILLIS});
+    // Issues point at lines by their place, which may have changed meanwhile.
+    if (JSON.stringify(linesOf(basketNow())) === JSON.stringify(lines)) {
+      await learnFacts(basket.restaurantId, quote);
+    }
   } catch {
     // The basket works without them.
   }
 }
 
 /** The lines of the basket with their buttons, for the menu and the checkout. */
-export function lineList(basket, changed, withNotes = false) {
-  return h('ul', {class: 'plain'}, basket.lines.map((line, index) => h('li', {class: 'line'},
-    h('span', {}, dishName(line), line.choiceNames.length > 0 && h('span', {class: 'soft small'}, ` ${line.choiceNames.join(', ')}`),
-      h('span', {class: 'line-facts'}, lineFacts(basket.restaurantId, line))),
-    h('span', {}, money(line.unitPence * line.quantity)),
-    h('span', {class: 'tune'}, amount(line, index, changed), withNotes && noteOf(line, index)))));
+export const lineList = (basket, changed, withNotes = false) =>
+  h('ul', {class: 'plain'}, basket.lines.map((line, index) => lineRow(basket, line, index, changed, withNotes)));
+
+/** The row has update(), which shows the last quote and leaves the focus and a half-typed note alone. */
+function lineRow(basket, line, index, changed, withNotes) {
+  const key = keyOf(basket.restaurantId, line.itemId, line.choiceNames);
+  const stated = h('span', {class: 'line-facts'});
+  const why = h('strong', {class: 'wrong small'});
+  const remove = button('Remove', () => {
+    setQuantity(index, 0);
+    changed();
+    document.querySelector('.basket h2')?.focus();
+  }, {class: 'quiet', 'data-do': 'remove', 'aria-label': `Remove ${dishName(line)}`});
+  const fault = h('p', {class: 'fault'}, why, remove);
+  const row = h('li', {class: 'line editable', 'data-line': key},
+    h('div', {}, h('strong', {}, dishName(line)), ' ', line.choiceNames.length > 0 && h('span', {class: 'small'}, line.choiceNames.join(', ')), stated,
+      withNotes && noteOf(line, index)),
+    h('div', {}, h('span', {}, money(line.unitPence * line.quantity)), amount(line, index, changed)), fault);
+  row.update = () => {
+    const issue = faults.get(key);
+    fill(stated, known.get(key)?.());
+    fault.hidden = !issue;
+    why.textContent = issue ? capital(faultOf(issue)) : '';
+    row.classList.toggle('faulty', Boolean(issue));
+  };
+  row.update();
+  return row;
 }
 
-const noteOf = (line, index) => h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'Add a note',
-  'aria-label': `Note for ${dishName(line)}`, onchange: event => setNote(index, event.target.value.trim())});
+/** What is wrong with a line, without the name of its dish. */
+export const faultOf = ({code, pointer, detail}) =>
+  code === 'ITEM_UNKNOWN' ? 'no longer on the menu' : code === 'ITEM_OUT_OF_STOCK' && pointer.endsWith('/itemId') ? 'sold out' : detail;
+
+/** Few dishes get a note, so its field appears on request. */
+function noteOf(line, index) {
+  const note = h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'For example, no onions', hidden: !line.note,
+    'aria-label': `Note for ${dishName(line)}`, onchange: event => setNote(index, event.target.value.trim())});
+  const open = button('Add note', () => {
+    open.hidden = true;
+    note.hidden = false;
+    note.focus();
+  }, {class: 'add-note', hidden: !note.hidden, 'aria-label': `Add note for ${dishName(line)}`});
+  return [open, note];
+}

@@ -21,6 +21,12 @@ export const basketCount = () => (basketNow()?.lines ?? []).reduce((sum, line) =
 
 export const basketPence = basket => basket.lines.reduce((sum, line) => sum + line.quantity * line.unitPence, 0);
 
+/** Delivery, unless the customer has chosen collection at the checkout, or the restaurant does not deliver. */
+export function serviceOf({services = ['DELIVERY', 'COLLECTION']}) {
+  const wanted = read('checkout')?.service ?? 'DELIVERY';
+  return services.includes(wanted) ? wanted : services[0];
+}
+
 /** Calls the listener when the basket changes, in this tab or another. */
 export function onBasket(listener, signal = undefined) {
   listeners.add(listener);
@@ -101,7 +107,7 @@ export function add(restaurant, line) {
   return true;
 }
 
-function setQuantity(index, quantity) {
+export function setQuantity(index, quantity) {
   const basket = basketNow();
   if (!basket?.lines[index]) {
     return;

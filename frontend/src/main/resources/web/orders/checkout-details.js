@@ -6,7 +6,6 @@ import {needs} from '../shared/dish-facts.js';
 import {button, field, h} from '../shared/dom.js';
 import {tidyPostcode} from '../shared/format.js';
 import {isBelowLevel} from '../shared/frontends.js';
-import {privacyLink} from '../shared/privacy-link.js';
 import {read, write} from '../shared/store.js';
 
 const TYPING_MILLIS = 400;
@@ -39,7 +38,8 @@ function offerSaved(saved) {
 }
 
 /**
- * Has element, postcode(), correct(postcode), sayAtPostcode(text), service(kind), and read(): {deliverTo, note, doorNote}, or null if something is missing.
+ * Has the elements where, who and note. Its functions are postcode(), correct(postcode), sayAtPostcode(text), service(kind), waivePhone(),
+ * and read(), which returns {deliverTo, note, doorNote}, or null if something is missing.
  *
  * @param saved the account's addresses; null if none are kept
  */
@@ -52,12 +52,11 @@ export function deliveryForm(service, moved, saved = null) {
   const name = text('Name', 'name', {required: true, autocomplete: 'name'});
   const line1 = text('Address', 'line1', {required: true, list: 'addresses', autocomplete: 'address-line1'});
   const line2 = text('Flat (optional)', 'line2', {autocomplete: 'address-line2'});
-  const phone = text('Phone (optional)', 'phone', {type: 'tel', autocomplete: 'tel'});
+  const phone = text('Phone', 'phone', {type: 'tel', autocomplete: 'tel'});
   const note = noteField('note', 'Note for the kitchen (optional)', 'Allergies or special requests');
   const doorNote = noteField('doorNote', 'Delivery instructions (optional)', 'Gate code, or which bell to ring');
   // The sources of the suggestions require this credit.
   const credit = h('p', {class: 'soft small'});
-  const legend = h('legend');
   const where = [postcode, line2, line1];
   line1.classList.add('wide');
   const inputs = {name, line1, line2, phone};
@@ -70,8 +69,15 @@ export function deliveryForm(service, moved, saved = null) {
   }, moved);
   const choice = saved && savedChoice(saved, {...inputs, postcode, doorNote}, keep);
   let isDelivery = true;
+  let isPhoneWaived = false;
+  const askPhone = () => {
+    phone.input.required = isDelivery && !isPhoneWaived;
+    phone.querySelector('label').textContent = phone.input.required ? 'Phone, for the driver' : 'Phone (optional)';
+  };
   const form = {
-    element: h('fieldset', {class: 'panel'}, legend, choice, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note, needsOffer(note.input), doorNote, privacyLink()),
+    where: h('div', {}, choice, h('div', {class: 'fields'}, where, addresses), credit, doorNote),
+    who: [name, phone],
+    note: [note, needsOffer(note.input)],
     postcode: () => postcode.input.value.trim(),
     sayAtPostcode: postcode.say,
     correct: meant => {
@@ -80,10 +86,14 @@ export function deliveryForm(service, moved, saved = null) {
     },
     service: kind => {
       isDelivery = kind === 'DELIVERY';
-      legend.textContent = isDelivery ? 'Delivery details' : 'Collection details';
-      [...where, credit, doorNote, choice].filter(Boolean).forEach(each => (each.hidden = !isDelivery));
+      form.where.hidden = !isDelivery;
+      askPhone();
       // Disabled, because required fields would block the form even while hidden.
       where.forEach(each => (each.input.disabled = !isDelivery));
+    },
+    waivePhone: () => {
+      isPhoneWaived = true;
+      askPhone();
     },
     read: () => {
       keep();
@@ -92,7 +102,7 @@ export function deliveryForm(service, moved, saved = null) {
       // The API needs an address, also where there is none.
       const address = isDelivery ? {line1: value(line1), ...(value(line2) && {line2: value(line2)})} : {line1: 'Collection'};
       const to = {name: value(name), ...address, ...(value(phone) && {phone: value(phone)})};
-      return complete(inputs, isDelivery ? [name, line1] : [name]) ? {...typed, deliverTo: to} : null;
+      return complete(inputs, [line1, name, phone].filter(({input}) => input.required && !input.disabled)) ? {...typed, deliverTo: to} : null;
     },
   };
   form.service(service);
@@ -115,8 +125,14 @@ function savedChoice(saved, fields, keep) {
 }
 
 function noteField(key, label, placeholder) {
-  const note = field(label, {tag: 'textarea', id: `deliver-${key}`, rows: 2, placeholder, value: read(key, '')});
-  note.input.addEventListener('input', () => write(key, note.input.value));
+  const note = field(label, {tag: 'textarea', id: `deliver-${key}`, rows: 1, placeholder, value: read(key, '')});
+  // One line until there is more to show.
+  const grow = () => (note.input.rows = note.input.value ? 2 : 1);
+  note.input.addEventListener('input', () => {
+    write(key, note.input.value);
+    grow();
+  });
+  grow();
   return note;
 }
 

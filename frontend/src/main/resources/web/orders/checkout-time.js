@@ -3,7 +3,7 @@
 import {get, withQuery} from '../shared/api.js';
 import {h, select} from '../shared/dom.js';
 import {clock, plural, when} from '../shared/format.js';
-import {dateOf, dayOf, isClosedOn} from '../shared/opening.js';
+import {covers, dateOf, dayOf, isClosedOn} from '../shared/opening.js';
 
 const DAYS_AHEAD = 14;
 const DAY_MILLIS = 86_400_000;
@@ -25,7 +25,7 @@ export function orderDays() {
  * Offers only what the restaurant would take.
  *
  * @param chosen the time that was chosen before; null for as soon as possible
- * @param order postcode(): empty for a collection; lacksPostcode(); mayBeNow(): a promise of whether an order for now would be taken;
+ * @param order postcode(): empty for a collection; lacksPostcode(); isCollected(); mayBeNow(): a promise of whether an order for now would be taken;
  *   shown(): called when the times have changed
  * @param changed called with the new choice
  * @return {element, lacksTime(), refresh()}: refresh is called when the service or the postcode has changed
@@ -34,6 +34,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   const today = dateOf(Date.now());
   let wanted = chosen;
   let turn = 0;
+  const hours = openingHoursOf(restaurantId);
   const day = select('Day', orderDays(), wanted ? dateOf(wanted) : today, () => refresh(), {id: 'day'});
   let dayOfWanted = day.input.value;
   const time = select('Time', [], null, value => {
@@ -48,8 +49,10 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     const isToday = day.input.value === today;
     // The times of a delivery depend on where it goes.
     const lacksPostcode = order.lacksPostcode();
-    const [slots, mayBeNow] = await Promise.all([
-      lacksPostcode ? null : slotsOf(restaurantId, day.input.value, order.postcode(), leaving), isToday && order.mayBeNow()]);
+    const [free, mayBeNow, opening] = await Promise.all([
+      lacksPostcode ? null : slotsOf(restaurantId, day.input.value, order.postcode(), leaving), isToday && order.mayBeNow(), hours]);
+    // The kitchen finishes its last orders after closing, but nobody should plan to come to a locked door.
+    const slots = free && free.filter(({at}) => !order.isCollected() || !opening || covers(opening, Date.parse(at) - 1));
     if (leaving.aborted || mine !== turn) {
       return;
     }
@@ -69,13 +72,14 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   };
   time.input.append(h('option', {value: wanted ?? ''}, wanted ? clock(wanted) : '…'));
   refresh();
-  markClosedDays(day.input, restaurantId);
+  hours.then(opening => markClosedDays(day.input, opening));
   return {element: h('div', {class: 'fields'}, day, time, why), lacksTime: () => !time.input.validity.valid, refresh};
 }
 
+const openingHoursOf = async id => (last?.id === id ? last : await restaurantOf(id).catch(() => ({}))).opening;
+
 /** Without the hours all days stay, and each says for itself that it has no times. */
-async function markClosedDays(days, restaurantId) {
-  const {opening} = last?.id === restaurantId ? last : await restaurantOf(restaurantId).catch(() => ({}));
+function markClosedDays(days, opening) {
   for (const option of days.options) {
     if (opening && !option.selected && isClosedOn(option.value, opening)) {
       option.disabled = true;

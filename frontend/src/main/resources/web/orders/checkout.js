@@ -4,21 +4,20 @@ import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {emailField} from '../contacts/email.js';
 import {methodChoice} from '../payments/methods.js';
 import {suggested} from '../places/postcode.js';
-import {penceOf, pounds} from '../shared/amounts.js';
 import {ask, get} from '../shared/api.js';
 import {button, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
-import {clock, dishName, money, typed, vatRows, when} from '../shared/format.js';
+import {capital, clock, dishName, money, typed, vatRows, when} from '../shared/format.js';
+import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {onChange, read, write} from '../shared/store.js';
-import {learnFacts, lineList} from './basket-lines.js';
-import {basketNow, linesOf, onBasket} from './basket.js';
+import {faultOf, knownProfile, learnFacts, lineList} from './basket-lines.js';
+import {basketNow, linesOf, onBasket, serviceOf} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
+import {tipChoice} from './checkout-tip.js';
 import {giveUp, isOpenOrder, placeOnce, placing} from './placing.js';
 import {followUnpaid, unpaidId} from './unpaid-basket.js';
-
-const TIP_PENCE_MAX = 10_000;
 
 export async function checkoutView({leaving, again}) {
   if (isOpenOrder()) {
@@ -57,7 +56,7 @@ class Checkout {
     this.quote = null;
     this.quotedFor = null;
     this.turn = 0;
-    this.price = h('section', {class: 'panel quote', 'aria-label': 'Price', 'aria-live': 'polite'});
+    this.price = h('div', {class: 'quote', 'aria-live': 'polite'});
     this.said = h('div', {'aria-live': 'assertive', id: 'said'});
     this.placeButton = h('button', {type: 'submit', class: 'main', id: 'place', disabled: true, 'aria-describedby': 'why-not'}, 'Place order');
     this.whyNot = h('p', {id: 'why-not', class: 'small', hidden: true});
@@ -65,9 +64,10 @@ class Checkout {
       this.refresh();
       this.time.refresh();
     }, addresses);
+    knownProfile(this.restaurantId).then(profile => profile.customerPhoneOptional && this.details.waivePhone());
     this.time = timeForm(this.restaurantId, this.choice.wantedAt ?? null,
       {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow(),
-        shown: () => this.showTime()},
+        shown: () => this.showTime(), isCollected: () => this.choice.service === 'COLLECTION'},
       wantedAt => this.choose({wantedAt}), leaving);
     this.way = methodChoice(this.choice.paymentMethod, paymentMethod => {
       this.keep({paymentMethod});
@@ -82,7 +82,7 @@ class Checkout {
 
   chosen() {
     const kept = read('checkout', {service: 'DELIVERY', voucher: '', tipPence: 0});
-    return {...kept, service: this.offered.includes(kept.service) ? kept.service : this.offered[0]};
+    return {...kept, service: serviceOf(basketNow())};
   }
 
   view() {
@@ -94,17 +94,20 @@ class Checkout {
       {name: 'service', value, checked: this.choice.service === value,
         onchange: () => this.choose({service: value})});
     return [
-      h('h1', {}, `Checkout: ${basketNow().restaurantName}`),
+      h('h1', {class: 'of-checkout'}, document.querySelector('header [data-only]') ? 'Checkout' : `Checkout: ${basketNow().restaurantName}`),
       basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergen information is not real.')),
       basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and notes.')),
       this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not added to your basket: ${this.missing.join(', ')}.`)),
       basketNow().before?.repriced.length > 0 && notice('warn', h('p', {id: 'repriced'}, basketNow().before.repriced.join(' '))),
       h('form', {class: 'checkout', onsubmit: submitted(() => this.place())},
-        h('div', {},
-          h('section', {class: 'panel'}, this.lines),
-          h('fieldset', {class: 'panel how'}, h('legend', {}, 'Order type'), service('DELIVERY', 'Delivery'), service('COLLECTION', 'Collection'), this.time.element),
-          this.details.element, this.email),
-        h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'}, this.whyNot,
+        h('section', {class: 'panel ordered'}, this.lines, this.details.note),
+        h('div', {class: 'asked'},
+          h('fieldset', {class: 'panel how'}, h('legend', {class: 'unseen'}, 'Delivery or collection'),
+            h('div', {class: 'segments'}, service('DELIVERY', 'Delivery'), service('COLLECTION', 'Collection')), this.details.where, this.time.element),
+          h('fieldset', {class: 'panel'}, h('legend', {}, 'Your details'), this.details.who, this.email, privacyLink()),
+          this.way),
+        h('section', {class: 'panel priced', 'aria-label': 'Price'}, this.extras(), this.price, this.said),
+        h('div', {class: 'pay'}, this.whyNot,
           h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
   }
@@ -118,7 +121,7 @@ class Checkout {
   }
 
   showLines() {
-    fill(this.lines, h('h2', {class: 'unseen', tabindex: -1}, 'Basket'), lineList(basketNow(), () => {}, true));
+    fill(this.lines, h('h2', {tabindex: -1}, 'Your basket'), lineList(basketNow(), () => {}, true));
   }
 
   // The basket has changed, in this tab or another.
@@ -135,15 +138,11 @@ class Checkout {
   }
 
   extras() {
-    const voucher = field('Voucher code', {value: this.choice.voucher, autocomplete: 'off', id: 'voucher'});
-    const tip = field('Tip (£)', {id: 'tip', ...pounds(this.choice.tipPence || undefined, {maxPence: TIP_PENCE_MAX}), required: false});
+    const voucher = field('Voucher code', {value: this.choice.voucher, autocomplete: 'off', autocapitalize: 'characters', id: 'voucher'});
+    voucher.classList.add('beside');
     voucher.input.addEventListener('change', () => this.choose({voucher: voucher.input.value.trim()}));
-    tip.input.addEventListener('change', () => {
-      tip.say(tip.input.validationMessage);
-      this.choose({tipPence: tip.input.validity.valid ? penceOf(tip) ?? 0 : 0});
-    });
     this.voucher = voucher;
-    return h('div', {class: 'fields'}, voucher, tip);
+    return [tipChoice(this.choice.tipPence, tipPence => this.choose({tipPence})), voucher];
   }
 
   keep(change) {
@@ -198,7 +197,7 @@ class Checkout {
         this.quote = null;
         this.placeButton.disabled = true;
         this.showWhyNot([{pointer: problem.code?.startsWith('POSTCODE_') ? '/postcode' : '', detail: problem.message}]);
-        fill(this.price, h('h2', {}, 'Price'), complaint(problem),
+        fill(this.price, complaint(problem),
           suggested(problem, postcode => this.details.correct(postcode)), h('p', {}, button('Try again', () => this.refresh())));
       }
     } finally {
@@ -215,7 +214,7 @@ class Checkout {
     const isPriced = hasPrice(quote);
     this.showTime();
     learnFacts(this.restaurantId, quote);
-    fill(this.price, h('h2', {}, 'Price'),
+    fill(this.price,
       isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
       priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
@@ -223,9 +222,7 @@ class Checkout {
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
         ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to see the total including delivery.') : notice('bad', h('p', {}, capital(named(issue, this.choice.voucher))))),
       isPriced && sums(quote, this.choice.service));
-    if (isPriced) {
-      this.way.offer(quote.paymentMethods ?? [], this.choice.service);
-    }
+    this.way.offer(quote.paymentMethods ?? [], this.choice.service);
     this.showWhyNot(quote.issues);
     this.showButton();
   }
@@ -244,7 +241,9 @@ class Checkout {
   showButton() {
     const price = this.quote && hasPrice(this.quote) && money(this.quote.totalPence);
     this.placeButton.disabled = !this.quote?.orderable;
-    this.placeButton.textContent = !price ? 'Place order' : this.way.method() === 'ONLINE' ? `Order and pay ${price}` : `Place order for ${price}`;
+    // The button is always in view, and the choice of the method is not.
+    fill(this.placeButton, !price ? 'Place order' : this.way.method() === 'ONLINE' ? `Order and pay ${price}` : `Place order for ${price}`,
+      price && this.way.label() && h('span', {id: 'paying'}, ' ', this.way.label()));
   }
 
   async place() {
@@ -295,18 +294,15 @@ function showPlaced(order) {
   go(address('order', order.id));
 }
 
-const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** The fee for a delivery depends on where it goes. */
 const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
 
 /** An issue with the dish or the field that it points at. Its own words often name neither. */
-export function named({code, pointer, detail}, voucher) {
-  const [, part, index] = pointer.split('/');
+export function named(issue, voucher) {
+  const [, part, index] = issue.pointer.split('/');
   const line = part === 'lines' && basketNow()?.lines[index];
   const subject = line ? dishName(line) : {voucher: voucher ? `Voucher ${typed(voucher)}` : 'Voucher', postcode: 'Postcode'}[part];
-  // That detail has the name already, but not the heading that tells two dishes of one name apart.
-  return subject ? `${subject}: ${code === 'ITEM_OUT_OF_STOCK' ? 'sold out' : detail}` : detail;
+  return subject ? `${subject}: ${faultOf(issue)}` : issue.detail;
 }
 
 function notYetKnown(problem) {

@@ -5,6 +5,7 @@ import {mailTrouble} from '../contacts/email.js';
 import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
 import {paymentStatus} from '../payments/payment-status.js';
+import {shopBefore} from '../restaurants/customer-menu.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
 import {askBy, call, facts} from '../shared/dish-facts.js';
@@ -20,8 +21,13 @@ import {justPlaced} from './placing.js';
 import {stepsOf} from './steps.js';
 import {followUnpaid} from './unpaid-basket.js';
 
-/** These say who delivers, and their words name who has done it. */
+/** These only say who delivers. */
 const OF_DRIVERS = ['HANDED_OVER', 'TAKEN_BACK'];
+/** The timeline's own words, by status and actor. Who has acted matters only for a cancellation. */
+const EVENTS = {
+  'PLACED customer': 'You placed the order', 'CANCELLED customer': 'You cancelled the order', 'CANCELLED restaurant': 'The restaurant cancelled the order',
+  'CANCELLED operator': 'Customer support cancelled the order',
+};
 // Also after a refusal, when the connection is fine.
 const LIVE = {live: 'Live: this page updates automatically.', waiting: 'Updates paused. Reconnecting…'};
 
@@ -97,8 +103,10 @@ export async function orderView({argument: id, query, leaving, again}) {
     });
     leaving.addEventListener('abort', close, {once: true});
   }
+  // The bar or the way back may name the restaurant already.
+  const isNamed = document.querySelector('header [data-only]') || shopBefore()?.id === first.restaurantId;
   return [
-    h('h1', {class: 'of-order'}, `Order ${first.number} at ${first.restaurantName}`),
+    h('h1', {class: 'of-order'}, isNamed ? `Order ${first.number}` : `Order ${first.number} at ${first.restaurantName}`),
     h('div', {class: 'order'},
       h('div', {},
         h('section', {class: 'panel tracker', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket, push, mailTrouble(first, leaving),
@@ -136,8 +144,8 @@ function expected({status, arrival, readyAt, service}) {
   if (arrival) {
     const what = arrival.travelUnknown ? 'Leaves the restaurant '
       : status === 'PLACED' ? 'Expected ' : service === 'DELIVERY' ? 'Arrives ' : 'Ready ';
-    return h('p', {id: 'arrival', class: 'expected'}, what,
-      h('strong', {}, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}`));
+    return [h('p', {id: 'arrival', class: 'expected'}, what, h('strong', {}, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}`)),
+      arrival.travelUnknown && h('p', {class: 'soft small', id: 'journey'}, 'Allow time for the journey to you.')];
   }
   return readyAt && !isCooked && h('p', {class: 'expected'}, 'Ready at about ', h('strong', {}, h('time', {datetime: readyAt}, when(readyAt))));
 }
@@ -154,7 +162,7 @@ function trouble(order) {
   // Dishes that were taken off stay off, so that notice stays too. A delay is over with the next step.
   const shortened = lastOf(order.events.filter(event => event.status === 'SHORTENED'));
   return [
-    shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, `The ${shortened.by} has removed items from your order`, shortened.reason ? `: ${shortened.reason}` : '.'),
+    shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, shortened.by === 'operator' ? 'Customer support has removed items from your order' : 'The restaurant has removed items from your order', shortened.reason ? `: ${shortened.reason}` : '.'),
       mayCancel(order) && h('p', {}, 'You can still cancel your order.')),
     last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed', id: 'delayed'}, 'Sorry, your order is running late', last.reason ? `: ${last.reason}` : '.'), newTime(order)),
   ];
@@ -170,7 +178,7 @@ function newTime({status, arrival, readyAt, service}) {
 }
 
 const happened = (order, event) => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
-  ` ${statusOf(order, event.status)}`, event.by !== 'system' && !OF_DRIVERS.includes(event.status) && ` (by the ${event.by})`, event.reason && !(event.by === 'system' && endedUnpaid(order)) && `: ${event.reason}`);
+  ' ', EVENTS[`${event.status} ${event.by}`] ?? statusOf(order, event.status), event.reason && !(event.by === 'system' && endedUnpaid(order)) && `: ${event.reason}`);
 
 function commands(path, order, actions, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
@@ -211,6 +219,6 @@ function receipt(order, phone) {
     order.erased ? h('p', {class: 'small'}, ERASED) : to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),
     order.note && h('p', {class: 'small typed'}, order.doorNote === undefined ? 'Note: ' : 'For the kitchen: ', h('bdi', {}, order.note)),
     order.doorNote ? h('p', {class: 'small typed'}, 'Delivery instructions: ', h('bdi', {}, order.doorNote)) : null,
-    h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt)), ' · ', h('code', {id: 'order-id'}, order.id)),
+    h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt))),
   ];
 }

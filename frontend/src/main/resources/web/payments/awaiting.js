@@ -33,17 +33,21 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
   /** opening, checking or offering */
   let phase = isNew ? 'opening' : hasReturned && pageOf(first) && !cameByBack() ? 'checking' : 'offering';
   let shown = '';
+  // Stripe's page can come after the wait is over. It still opens by itself, unless the customer has begun to do something else.
+  let goesOn = isNew;
+  window.addEventListener('click', () => (goesOn = goesOn && phase === 'opening'), {signal: leaving});
   element.show = order => {
     now = order;
     element.hidden = order.status !== 'AWAITING_PAYMENT';
     const url = element.hidden ? null : pageOf(order);
-    if (url && phase === 'opening' && !leaving.aborted) {
+    if (url && goesOn && !leaving.aborted) {
+      goesOn = false;
       phase = 'offering';
       location.assign(url);
     }
     const which = `${element.hidden} ${phase} ${url}`;
     if (shown !== which && !element.hidden) {
-      fill(state, words(order, phase, url));
+      fill(state, words(order, phase, url, hasReturned));
       fill(online, phase === 'offering' && url && h('a', {href: url, class: 'button main', id: 'pay-now'}, `Pay now: ${money(order.totalPence)}`));
       door.hidden = phase !== 'offering';
     }
@@ -66,10 +70,14 @@ export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
   return element;
 }
 
-function words(order, phase, url) {
+function words(order, phase, url, hasReturned) {
   return [
     phase === 'opening' && progress('Opening the payment page…'),
-    phase === 'checking' && progress('Checking your payment…'),
+    // Stripe does not say why it sends a customer back. Its page takes no second payment, so the way there is open at once.
+    phase === 'checking' && [progress('Checking your payment…'),
+      h('p', {class: 'actions'}, 'Was your card declined?', h('a', {href: url, class: 'button', id: 'pay-again'}, 'Try another card'))],
+    phase === 'offering' && url && hasReturned
+      && notice('warn', h('p', {id: 'not-received'}, 'We have not received your payment. If your card was declined, try another card or another way to pay.')),
     phase === 'offering' && !url
       && notice('warn', h('p', {id: 'no-page'}, `Online payment is unavailable at the moment. You can wait here, or pay ${where(order.service)} instead.`)),
     phase !== 'checking' && h('p', {}, 'This order has not been sent to the restaurant yet. Pay by ', h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy)), ' or it will expire.',

@@ -26,36 +26,38 @@ export function playgroundNotice() {
 }
 
 /**
- * The choice at the checkout. It begins at the door, with the way that the customer chose there last.
+ * The choice at the checkout. It begins with the method that the customer chose last. Where cards are taken online, a new customer has to
+ * choose, and so cannot overlook that.
  *
  * @param wanted what was chosen for this order before; undefined for nothing
- * @return an element with offer(methods, service), and method(): undefined if the restaurant has stated none
+ * @return an element with offer(methods, service), method() and its label(); both are undefined until there is a method
  */
 export function methodChoice(wanted, chosen) {
   const element = h('div');
   const words = h('div', {'aria-live': 'polite'});
   let offered = {methods: [], service: ''};
-  const method = () => [wanted, read('doorWay'), ...atTheDoor(offered.methods)].find(each => offered.methods.includes(each));
+  const method = () => [wanted, read('paymentMethod'), !offered.methods.includes('ONLINE') && offered.methods[0]].find(each => offered.methods.includes(each));
+  const label = value => value === 'CARD_AT_DOOR' && offered.service === 'COLLECTION' ? 'Card at the counter' : METHOD_LABELS[value];
   const explain = () => fill(words,
     wanted === 'ONLINE' && method() !== 'ONLINE' && notice('warn', h('p', {id: 'not-online'}, 'This order cannot be paid online.')),
-    h('p', {class: 'small', id: 'how-to-pay'}, method() === 'ONLINE'
+    (method() || offered.methods.length === 0) && h('p', {class: 'small', id: 'how-to-pay'}, method() === 'ONLINE'
       ? 'You pay on Stripe’s checkout page. We place a hold on your card now, and charge it when your food is ready.' : `You pay ${whereAndHow(offered.service, method())}.`),
     method() === 'ONLINE' && playgroundNotice());
   const choose = value => {
     wanted = value;
-    value === 'ONLINE' || write('doorWay', value);
+    write('paymentMethod', value);
     explain();
     chosen(value);
   };
-  const option = value => radio(value === 'CARD_AT_DOOR' && offered.service === 'COLLECTION' ? 'Card at the counter' : METHOD_LABELS[value],
-    {name: 'way', value, checked: value === method(), onchange: () => choose(value)});
+  const option = value => radio(label(value), {name: 'way', value, required: true, checked: value === method(), onchange: () => choose(value)});
   element.method = method;
+  element.label = () => label(method());
   element.offer = (methods, service) => {
     // Each new price offers them again, and must not take the focus away.
     if (JSON.stringify(offered) !== JSON.stringify({methods, service})) {
       offered = {methods, service};
       explain();
-      fill(element, methods.length > 1 ? h('fieldset', {class: 'panel ways'}, h('legend', {}, 'Payment method'), methods.map(option), words) : words);
+      fill(element, h('fieldset', {class: 'panel ways'}, h('legend', {}, 'Payment'), methods.length > 1 && methods.map(option), words));
     }
   };
   return element;

@@ -21,7 +21,7 @@ const SAFE = new Set(['GET', 'HEAD']);
 /** In place of a guest who has logged out, so that a cookie that is still there does not bring them back. */
 const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
-const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'unpaid', 'caller', 'caller-basket', 'caller-sent', 'erasure'];
+const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'paymentMethod', 'unpaid', 'caller', 'caller-basket', 'caller-sent', 'erasure'];
 
 /** A refusal, or a missing answer. The message is shown to the user. */
 export class Problem extends Error {

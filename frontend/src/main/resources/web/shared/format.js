@@ -59,11 +59,10 @@ export const plural = (count, one, many = one + 's') => `${count} ${count === 1 
 
 export const rating = (value, count) => value === null ? 'No reviews yet' : `★ ${value.toFixed(1)} (${count})`;
 
+export const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
+
 /** Turns an identifier into words: fish-and-chips becomes Fish and chips. */
-export function word(text) {
-  const spaced = text.replaceAll('-', ' ').replaceAll('_', ' ').toLowerCase();
-  return spaced.charAt(0).toUpperCase() + spaced.slice(1);
-}
+export const word = text => capital(text.replaceAll('-', ' ').replaceAll('_', ' ').toLowerCase());
 
 const STATUSES = {
   AWAITING_PAYMENT: 'Waiting for payment',

@@ -34,11 +34,23 @@ export const openingOf = ({opensAt}, now = new Date()) => opensAt ? `Opens ${mom
 /** Today as restaurants count it, like 2026-12-25. A night belongs to the evening before, until London's clocks show 04:00. */
 export const today = (now = Date.now()) => dateOf(CLOCK.format(now) < '04:00' ? Date.parse(`${dateOf(now)}T12:00Z`) - DAY_MILLIS : now);
 
-/** Whether the hours leave nothing of a date, not even the end of the night before. */
-export function isClosedOn(date, {week, dates}) {
-  const spans = at => dates[dateOf(at)] ?? week[WEEKDAY.format(at).toLowerCase()];
+/** The spans that begin on a date, and those of the day before. */
+function spansAround(date, {week, dates = {}}) {
   const noon = Date.parse(`${date}T12:00Z`);
-  return spans(noon).length === 0 && !spans(noon - DAY_MILLIS).some(([opens, closes]) => closes <= opens && closes !== '00:00');
+  return [noon, noon - DAY_MILLIS].map(at => dates[dateOf(at)] ?? week[WEEKDAY.format(at).toLowerCase()] ?? []);
+}
+
+/** Whether the hours leave nothing of a date, not even the end of the night before. */
+export function isClosedOn(date, hours) {
+  const [spans, before] = spansAround(date, hours);
+  return spans.length === 0 && !before.some(([opens, closes]) => closes <= opens && closes !== '00:00');
+}
+
+/** Whether an instant is within the hours, which are {week, dates}. */
+export function covers(hours, millis) {
+  const [spans, before] = spansAround(dateOf(millis), hours);
+  const time = CLOCK.format(millis);
+  return spans.some(([opens, closes]) => opens <= time && (time < closes || closes <= opens)) || before.some(([opens, closes]) => closes <= opens && time < closes);
 }
 
 /** A line for each run of days with the same hours, and then the other lines. A browser does not break them inside "17:00–22:30". */

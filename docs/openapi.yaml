@@ -2699,6 +2699,36 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/fail-id-check':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: failIdCheck
+      tags: [commands]
+      summary: Remove what is for adults only, because the customer has shown no proof of age (its courier, restaurant)
+      x-roles: [its-courier, its-owner, its-manager, its-cook]
+      description: >-
+        For an order that is READY or OUT_FOR_DELIVERY. A meal deal loses only its parts for adults, and their share of its price. The total falls as
+        it does when dishes have run out, and what was paid online beyond the new total is refunded. If nothing would be left, the request is refused:
+        cancel the order, or fail its delivery. If nothing is for adults only, the request returns 200 and changes nothing. The body is optional.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/PastThat'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/claim': {$ref: '#/components/pathItems/Claim', x-operationId: {post: claimDelivery}}
   '/v1/orders/{orderId}/release': {$ref: '#/components/pathItems/Claim', x-operationId: {post: releaseDelivery}}
   '/v1/orders/{orderId}/pick-up': {$ref: '#/components/pathItems/CourierMove', x-operationId: {post: pickUpOrder}}
@@ -7192,6 +7222,7 @@ components:
         breakdown: {$ref: '#/components/schemas/PriceBreakdown', description: What an order of this basket would keep. Absent below feature level 7}
         vat: {$ref: '#/components/schemas/VatShares', description: Absent if no line of the breakdown has a rate}
         orderable: {type: boolean, description: 'True if there are no issues'}
+        ageConfirmationRequired: {const: true, description: 'Present if something is for adults only. The order then needs `ageConfirmed`'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods',
           description: The payment methods that this basket can use now. Absent if the restaurant has not set its payment methods}
         issues: {type: array, items: {$ref: '#/components/schemas/QuoteIssue'}}
@@ -7234,6 +7265,25 @@ components:
         note: {type: string, description: Absent if the line has no note}
         heading: {type: string, description: The dish's menu heading. Present only if another dish on the menu has the same name}
         ordered: {type: integer, description: The quantity originally ordered. Present if the kitchen has reduced it}
+        adultsOnly: {const: true, description: 'Present if the dish, or a part of the meal deal, is for adults only'}
+        parts:
+          type: array
+          maxItems: 30
+          description: >-
+            The dishes in one portion of a meal deal. They share the deal's price and their surcharges in proportion to their own prices, but none gets
+            more than its own price. The rest stays with the deal, at the deal's own VAT rate. If no part is required, the parts share only their
+            surcharges
+          items:
+            type: object
+            additionalProperties: false
+            required: [itemId, name, choice, sharePence]
+            properties:
+              itemId: {$ref: '#/components/schemas/Id'}
+              name: {type: string, description: The dish's name}
+              choice: {type: string, description: The name of the choice that stands for the dish}
+              sharePence: {$ref: '#/components/schemas/Pence', description: Its share of unitPricePence}
+              adultsOnly: {const: true, description: 'Present if the part is for adults only, unless the whole deal is'}
+              removed: {const: true, description: 'Present after a failed ID check. The part is then not among the choices, and its share is 0'}
     QuoteIssue:
       type: object
       additionalProperties: false
@@ -7242,7 +7292,7 @@ components:
         code:
           enum: [BASKET_EMPTY, ITEM_UNKNOWN, ITEM_OUT_OF_STOCK, QUANTITY_INVALID, CHOICE_UNKNOWN, CHOICE_REPEATED, CHOICES_TOO_FEW,
             CHOICES_TOO_MANY, BELOW_MINIMUM, POSTCODE_REQUIRED, POSTCODE_INVALID, POSTCODE_UNKNOWN, OUT_OF_AREA, CLOSED, VOUCHER_UNKNOWN,
-            VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, VOUCHER_NOT_APPLICABLE, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL,
+            VOUCHER_MIN_SPEND, SOLD_OUT, VOUCHER_USED_UP, VOUCHER_NOT_APPLICABLE, SERVICE_NOT_OFFERED, TOO_SOON, TOO_FAR_AHEAD, QUARTER_FULL, AGE_NOT_CONFIRMED,
             CHOICE_SOLD_OUT, ITEM_OUTSIDE_HOURS, ITEM_NOT_FOR_SERVICE]
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) into the request'}
         detail: {type: string}
@@ -7268,6 +7318,8 @@ components:
         expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, the order is refused when its total is different'}
         paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}],
           description: 'One of the payment methods that the quote lists. If absent, the order is paid at the door'}
+        ageConfirmed: {type: [boolean, 'null'],
+          description: 'The customer confirms being 18 or over. Without it, a basket with something for adults only is refused with the issue AGE_NOT_CONFIRMED'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
       if: {properties: {service: {const: DELIVERY}}}
       then: {required: [deliverTo], properties: {deliverTo: {type: object, required: [line1], properties: {line1: {type: string, minLength: 1}}}}}
@@ -7333,6 +7385,14 @@ components:
           description: "Present if the order's personal data is erased. The name, first address line and reasons then read Erased; postcode, phone and
             notes are null"}
         byTelephone: {const: true, description: Present if the restaurant entered the order for a telephone customer}
+        checkId:
+          description: Present if something in the order is for adults only. Whoever hands it over must check the customer's ID
+          type: object
+          additionalProperties: false
+          required: [restLeft, restToCollectPence]
+          properties:
+            restLeft: {type: boolean, description: Whether anything is left to hand over after a failed ID check}
+            restToCollectPence: {$ref: '#/components/schemas/Pence', description: What toCollectPence is after a failed ID check}
         mentionsAllergy: {type: boolean, description: Whether a note on the order or on a dish may mention an allergy}
         placedAt: {$ref: '#/components/schemas/Time'}
         answerBy: {type: [string, 'null'], format: date-time,
@@ -7420,10 +7480,11 @@ components:
             additionalProperties: false
             required: [kind, amountPence, discountPence, taxPence]
             properties:
-              kind: {enum: [DISH, OPTION, DELIVERY_FEE, SERVICE_FEE, TIP],
-                description: 'A DISH includes its options, apart from those with a rate of their own. A TIP is outside tax'}
-              line: {type: integer, minimum: 0, description: 'For a dish or an option: its index in the `lines` of the quote or order'}
-              name: {type: string, description: The option's name}
+              kind: {enum: [DISH, OPTION, PART, DELIVERY_FEE, SERVICE_FEE, TIP],
+                description: 'A DISH includes its options, apart from those with a rate of their own. A PART is a dish in a meal deal, with its share of
+                  the price. A TIP is outside tax'}
+              line: {type: integer, minimum: 0, description: 'For a dish, an option or a part: its index in the `lines` of the quote or order'}
+              name: {type: string, description: The name of the option or part}
               amountPence: {$ref: '#/components/schemas/Pence', description: 'For the whole quantity, before the discount'}
               discountPence: {$ref: '#/components/schemas/Pence', description: "The line's share of the discount, by selling price"}
               rate: {$ref: '#/components/schemas/VatPercent'}
@@ -7533,11 +7594,11 @@ components:
               vatPercent: {$ref: '#/components/schemas/VatPercent'}
               options:
                 type: array
-                description: The options that have a rate of their own. Their prices are part of `linePence`
+                description: The options that have a rate of their own, and the parts of a meal deal if the order has rates. Their prices are part of `linePence`
                 items:
                   type: object
                   additionalProperties: false
-                  required: [name, pence, vatPercent]
+                  required: [name, pence]
                   properties: {name: {type: string}, pence: {$ref: '#/components/schemas/Pence'}, vatPercent: {$ref: '#/components/schemas/VatPercent'}}
         subtotalPence: {$ref: '#/components/schemas/Pence'}
         discountPence: {$ref: '#/components/schemas/Pence'}
@@ -7603,6 +7664,8 @@ components:
               heading: {type: string, description: Present only if another dish on the menu had the same name}
               quantity: {type: integer}
               totalPence: {type: integer}
+              inDeals: {type: integer, minimum: 1,
+                description: 'Further portions that were sold in meal deals, whose money counts for the deal. Absent if there are none'}
     OrderNumber: {type: string, pattern: '^[DFHKMRWX]{2} [0-9]{3}$',
       description: A short order number for staff and customers to say aloud. Two orders can have the same number}
     PaymentMethod: {enum: [CASH, CARD_AT_DOOR, ONLINE]}

@@ -127,6 +127,11 @@ public final class Basket {
     return changed(next -> next.put("paymentMethod", method.name()));
   }
 
+  /** Confirms that the customer is 18 or over, which dishes for adults only require. */
+  public Basket withAgeConfirmed() {
+    return changed(next -> next.put("ageConfirmed", true));
+  }
+
   private Basket changed(Consumer<ObjectNode> change) {
     ObjectNode next = json.deepCopy();
     change.accept(next);
@@ -140,6 +145,7 @@ public final class Basket {
     request.remove("note");
     request.remove("doorNote");
     request.remove("paymentMethod");
+    request.remove("ageConfirmed");
     return request;
   }
 

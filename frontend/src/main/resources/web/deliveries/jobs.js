@@ -4,7 +4,8 @@ import {whoIsIn} from '../accounts/login.js';
 import {courierPush} from '../contacts/push.js';
 import {profileOf} from '../orders/basket-lines.js';
 import {cards, commander, contact, deliverTo, linesOf, liveLine, withReason} from '../orders/cards.js';
-import {dueMark} from '../payments/due.js';
+import {ID_FAILED, afterFailedIdCheck, idCheck, idCheckForm} from '../orders/id-check.js';
+import {collectMark} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
@@ -169,12 +170,12 @@ function offer(order, said) {
     element,
     show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
       now.postcode && `To ${now.postcode} · `,
-      dueMark(now), ` · ${dishes(now)}, ${statusText(now.status).toLowerCase()}`, readyAt(now)),
+      collectMark(now), now.checkId && [' · ', h('strong', {}, 'Check ID')], ` · ${dishes(now)}, ${statusText(now.status).toLowerCase()}`, readyAt(now)),
   };
 }
 
-const WAITING = {'pick-up': 'Picked up', deliver: 'Delivered', fail: 'Could not deliver', release: 'Unassigned'};
-const LATER = {'pick-up': 'OUT_FOR_DELIVERY', deliver: 'COMPLETED', fail: 'DELIVERY_FAILED', release: 'RELEASED'};
+const WAITING = {'pick-up': 'Picked up', [ID_FAILED]: 'No valid ID', deliver: 'Delivered', fail: 'Could not deliver', release: 'Unassigned'};
+const LATER = {'pick-up': 'OUT_FOR_DELIVERY', [ID_FAILED]: 'OUT_FOR_DELIVERY', deliver: 'COMPLETED', fail: 'DELIVERY_FAILED', release: 'RELEASED'};
 
 function ownCard(first) {
   const actions = h('div');
@@ -183,7 +184,7 @@ function ownCard(first) {
   const wrong = h('div', {'aria-live': 'assertive'});
   const way = deliverTo(first).filter(Boolean);
   const from = pickUpFrom(first);
-  const due = h('p');
+  const due = h('div');
   const summary = h('summary');
   const lines = h('div');
   const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, due, actions,
@@ -198,15 +199,17 @@ function ownCard(first) {
     const status = waits.length ? LATER[lastOf(waits)] : now.status;
     fill(state, statusText(now.status), readyAt(now));
     // The kitchen can take dishes off, and a hold can lapse.
-    fill(due, dueMark(now));
+    const order = waits.includes(ID_FAILED) ? afterFailedIdCheck(now) : now;
+    fill(due, h('p', {}, collectMark(order)), idCheck(order));
     fill(summary, dishes(now));
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be sent as soon as you are back online.`);
-    if (shown !== status) {
-      shown = status;
+    const step = `${status} ${JSON.stringify(order.checkId)}`;
+    if (shown !== step) {
+      shown = step;
       // The address goes when the courier says that it is over, also without a connection.
       isOver(status) || status === LATER.release ? way.forEach(line => line.remove()) : from.after(...way);
-      fill(actions, steps({...now, status}, doing));
+      fill(actions, steps({...order, status}, doing));
     }
   };
   return {
@@ -241,7 +244,9 @@ function pickUpFrom(order) {
 function steps(order, doing) {
   if (order.status === 'OUT_FOR_DELIVERY') {
     const failed = withReason(`fail-${order.id}`, 'Could not deliver', 'What went wrong?', reason => doing('fail', {reason}));
-    return [h('p', {class: 'actions'}, button('Delivered', () => doing('deliver'), {class: 'main', 'data-do': 'deliver'}), failed.open), failed.form];
+    const noId = order.checkId && idCheckForm(order, doing);
+    return [h('p', {class: 'actions'}, button(noId ? 'ID checked, delivered' : 'Delivered', () => doing('deliver'), {class: 'main', 'data-do': 'deliver'}),
+      noId?.open, failed.open), noId?.form, failed.form];
   }
   return ['ACCEPTED', 'PREPARING', 'READY'].includes(order.status) && h('p', {class: 'actions'},
     order.status === 'READY' && button('Picked up', () => doing('pick-up'), {class: 'main', 'data-do': 'pick-up'}),

@@ -48,6 +48,21 @@ export function dueText(order) {
   return `${order.status === 'COMPLETED' ? 'Paid' : 'To pay:'} ${money(toCollect(order))}${how ? `, ${how}` : ''}`;
 }
 
+const COLLECT = {CASH: sum => `Collect ${sum} in cash`, CARD_AT_DOOR: sum => `Collect ${sum} by card`};
+
+/** What a driver has to collect at the door. */
+export function collectMark(order) {
+  if (isOver(order.status)) {
+    return dueMark(order);
+  }
+  const sum = money(toCollect(order));
+  if (isNoLongerPaid(order)) {
+    return h('strong', {class: 'due bad'}, `NO LONGER PAID: collect ${sum}`);
+  }
+  return isPaidOnline(order) ? h('strong', {class: 'due paid'}, 'PAID: collect nothing')
+    : h('strong', {class: 'due'}, toCollect(order) === 0 ? 'Nothing to collect' : COLLECT[order.payment?.method]?.(sum) ?? `Collect ${sum}`);
+}
+
 export function dueMark(order) {
   const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) ? 'paid' : '';
   return dueText(order) ? h('strong', {class: `due ${kind}`}, dueText(order)) : null;

@@ -145,7 +145,7 @@ function completedPanel(sum) {
 }
 
 const dishesPanel = ({dishes}) => dishes.length > 0 && panel('Best sellers', h('table', {}, tableHead('Dish', 'Sold', 'Amount'),
-  h('tbody', {}, dishes.map(dish => tableRow(dishName(dish), [String(dish.quantity), dish.totalPence])))));
+  h('tbody', {}, dishes.map(dish => tableRow(dishName(dish), [dish.inDeals ? `${dish.quantity} + ${dish.inDeals} in deals` : String(dish.quantity), dish.totalPence])))));
 
 const daysPanel = (id, days) => h('details', {class: 'panel', id: 'days'}, h('summary', {}, h('h2', {}, 'Day by day')),
   h('table', {}, tableHead('Day', 'Takings', 'VAT', 'Cash-up'), h('tbody', {}, days.map(({day, totals, cashInTillPence, cashedUpAt, countedCashPence = cashInTillPence}) => {

@@ -17,10 +17,11 @@ const sum = (label, pence, attributes) => h('tr', attributes, h('th', {scope: 'r
 
 const dishText = line => `${line.quantity} × ${dishName(line)}${line.choices.length > 0 ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
-/** An option with a rate of its own gets a row, and takes its price out of the dish's row. */
+/** An option with a rate of its own, or a part of a meal deal, gets a row, and takes its price out of the dish's row. */
 function rowsOf({options = [], ...line}) {
   const choices = line.choices.filter(choice => !options.some(({name}) => name === choice));
-  return [{name: dishText({...line, choices}), vatPercent: line.vatPercent, pence: options.reduce((left, {pence}) => left - pence, line.linePence)},
+  const own = options.reduce((left, {pence}) => left - pence, line.linePence);
+  return [{name: dishText({...line, choices}), vatPercent: line.vatPercent, pence: own, isHeading: own === 0 && options.length > 0},
     ...options.map(option => ({...option, name: `with ${typed(option.name)}`}))];
 }
 
@@ -69,7 +70,8 @@ function goods({lines, seller}) {
   const hasVat = Boolean(seller.vatNumber);
   return h('table', {id: 'goods'},
     h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), hasVat && figure('VAT rate', 'th'), figure('Price', 'th'))),
-    h('tbody', {}, lines.flatMap(rowsOf).map(row => h('tr', {}, h('td', {}, row.name), hasVat && figure(rate(row.vatPercent)), figure(money(row.pence))))));
+    h('tbody', {}, lines.flatMap(rowsOf).map(row => h('tr', {}, h('td', {}, row.name), hasVat && figure(row.isHeading ? '' : rate(row.vatPercent)),
+      figure(row.isHeading ? '' : money(row.pence))))));
 }
 
 const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},

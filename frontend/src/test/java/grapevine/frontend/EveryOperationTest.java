@@ -300,6 +300,7 @@ class EveryOperationTest {
     post(order + "/release", "", courier);
     post(order + "/claim", "", courier);
     post(order + "/pick-up", "", courier);
+    post(order + "/fail-id-check", "", courier);
     String driver = post(order + "/deliver", "", courier).text("courier");
     post(RESTAURANT + "/hand-ins", "{\"driverId\":\"" + driver + "\",\"pence\":100}", owner);
     String today = BusinessDay.at(frontEnd.nowMillis()).date().toString();

@@ -40,6 +40,15 @@ final class DeliverToOptions {
       description = "Place the order only if the total is still this amount.")
   private Long expectedTotalPence;
 
+  @Option(
+      names = "--age-confirmed",
+      description = "Confirm that you are 18 or over, to order items for adults only.")
+  private boolean ageConfirmed;
+
+  boolean isAgeConfirmed() {
+    return ageConfirmed;
+  }
+
   boolean isComplete() {
     return name != null && line1 != null;
   }

@@ -76,7 +76,8 @@ final class OrderCommands {
     Supplier<OrderRequest> order =
         () ->
             basket.request(
-                to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence(), pay.method());
+                to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence(), pay.method())
+                .withAgeConfirmed(to.isAgeConfirmed());
     call.run(
         api ->
             PayOption.whenPaid(

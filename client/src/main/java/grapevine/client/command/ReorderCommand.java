@@ -87,7 +87,8 @@ final class ReorderCommand extends ApiWriteMixin implements Runnable {
         to.expectedTotalPence(),
         null,
         to.doorNote(),
-        pay.method());
+        pay.method(),
+        to.isAgeConfirmed());
   }
 
   private void printDetails() {

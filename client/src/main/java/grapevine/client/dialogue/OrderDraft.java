@@ -88,9 +88,10 @@ final class OrderDraft {
     return Requests.checked(() -> request(null, null).toQuoteRequest());
   }
 
-  /** The order at the price that the user has seen. */
+  /** The order at the price that the user has seen. Saying yes to it also confirms the age. */
   OrderRequest request() {
-    return Requests.checked(() -> request(deliverTo(), quote.totalPence()));
+    return Requests.checked(() -> request(deliverTo(), quote.totalPence()))
+        .withAgeConfirmed(quote.ageConfirmationRequired());
   }
 
   private OrderRequest request(DeliverTo deliverTo, Long expectedTotalPence) {

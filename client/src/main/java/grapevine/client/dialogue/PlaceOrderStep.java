@@ -27,6 +27,10 @@ record PlaceOrderStep(DialogueContext conversation) {
     if (instead.isPresent()) {
       return conversation.backOrLeave(instead.get(), DialogueStep.DETAILS);
     }
+    if (draft.quote.ageConfirmationRequired()) {
+      screen.paragraph(
+          "Some items are for adults only. By ordering, you confirm that you are 18 or over. Have your ID ready.");
+    }
     while (!draft.outcomeUnknown) {
       PromptReply reply =
           conversation.ask("Place this order for " + total + "? (yes/no)", "Type yes to order.");

@@ -9,6 +9,7 @@ import java.util.Set;
  *
  * @param deliverTo null if the user may not see it
  * @param payment null if the order is paid at the door and has no further payment details
+ * @param checkId null if nothing is for adults only
  * @param distanceMetres null unless the order is a delivery offer that was filtered by area
  */
 public record Order(
@@ -32,6 +33,7 @@ public record Order(
     FreeText note,
     FreeText doorNote,
     boolean mentionsAllergy,
+    IdCheck checkId,
     boolean byTelephone,
     boolean erased,
     String placedAt,
@@ -60,6 +62,8 @@ public record Order(
       String url,
       String payBy,
       List<Refund> refunds) {}
+
+  public record IdCheck() {}
 
   public record Refund(long pence, String state) {}
 

@@ -14,6 +14,7 @@ public record Quote(
     List<VatShare> vat,
     Bill.Arrival arrival,
     boolean orderable,
+    boolean ageConfirmationRequired,
     List<Issue> issues,
     List<String> paymentMethods)
     implements Bill {

@@ -135,6 +135,9 @@ public final class OrderText {
     if (order.byTelephone()) {
       lines.add("Ordered by telephone");
     }
+    if (order.checkId() != null) {
+      lines.add("CHECK ID: some items are for adults only.");
+    }
     if (order.mentionsAllergy()) {
       lines.add("Possible ALLERGY: read the note.");
     }

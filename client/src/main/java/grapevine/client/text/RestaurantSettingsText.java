@@ -2,6 +2,7 @@ package grapevine.client.text;
 
 import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Dish;
+import grapevine.client.json.TextSanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

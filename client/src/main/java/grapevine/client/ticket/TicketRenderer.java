@@ -59,6 +59,9 @@ public final class TicketRenderer {
     if (order.mentionsAllergy()) {
       paper.line(Size.LARGE, true, "ALLERGY");
     }
+    if (order.checkId() != null) {
+      paper.line(Size.LARGE, true, "CHECK ID");
+    }
     notes(paper, order, before);
     paper.rule();
     Map<String, Integer> old = before == null ? Map.of() : dishes(before);

@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What a {@link PriceBreakdown} depends on, apart from the {@link Prices}.
  *
  * @param dishes the rates by the index of the order line; a dish without a stated rate is missing
+ * @param parts the rates of each meal deal's parts by the index of its line; null where none is stated
  * @param delivery null if no rate is stated for the delivery fee
  * @param service the same for the service fee
  * @param feesFollowFood whether a fee without a rate is split between the food's rates
@@ -25,11 +24,12 @@ import java.util.stream.Collectors;
 record AppliedRates(
     Map<Integer, TaxRate> dishes,
     List<Option> options,
+    Map<Integer, List<TaxRate>> parts,
     TaxRate delivery,
     TaxRate service,
     boolean feesFollowFood,
     boolean isFreeDelivery) {
-  static final AppliedRates NONE = new AppliedRates(Map.of(), List.of(), null, null, false, false);
+  static final AppliedRates NONE = new AppliedRates(Map.of(), List.of(), Map.of(), null, null, false, false);
 
   /**
    * The only voucher for free delivery that levels 1 to 6 had. Their orders kept only its code. A
@@ -52,13 +52,18 @@ record AppliedRates(
       List<QuotedLine> lines,
       List<List<Menu.Choice>> choices,
       boolean isFreeDelivery) {
-    Set<String> ids = lines.stream().map(QuotedLine::itemId).collect(Collectors.toSet());
-    Vat vat = settings.number() == null ? Vat.NONE : settings.only(ids, (a, b) -> true).on(day);
+    Map<String, Long> ordered = new HashMap<>();
+    lines.forEach(line -> line.addPortionsTo(ordered));
+    Vat vat = settings.number() == null ? Vat.NONE : settings.only(ordered.keySet(), (a, b) -> true).on(day);
     List<Option> options = new ArrayList<>();
+    Map<Integer, List<TaxRate>> parts = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {
+      for (QuotedLine.Part part : lines.get(i).parts()) {
+        parts.computeIfAbsent(i, any -> new ArrayList<>()).add(vat.percents().get(part.itemId()));
+      }
       Map<String, TaxRate> rates = vat.options().getOrDefault(lines.get(i).itemId(), Map.of());
       for (Menu.Choice choice : choices.get(i)) {
-        if (choice.pricePence() > 0 && rates.containsKey(choice.id())) {
+        if (choice.pricePence() > 0 && choice.dish() == null && rates.containsKey(choice.id())) {
           options.add(new Option(i, choice.name(), choice.pricePence(), rates.get(choice.id())));
         }
       }
@@ -66,6 +71,7 @@ record AppliedRates(
     return new AppliedRates(
         dishRates(vat, lines),
         options,
+        parts,
         vat.deliveryPercent(),
         vat.servicePercent(),
         true,
@@ -85,13 +91,14 @@ record AppliedRates(
     Vat stated = vat == null ? Vat.NONE : vat;
     Map<Integer, TaxRate> dishes = dishRates(stated, order.lines());
     return new AppliedRates(
-        dishes, List.of(), stated.deliveryPercent(), null, false, isFreeDelivery);
+        dishes, List.of(), Map.of(), stated.deliveryPercent(), null, false, isFreeDelivery);
   }
 
   /** The rates from which a breakdown was calculated for these order lines. */
   static AppliedRates of(PriceBreakdown breakdown, List<QuotedLine> ordered) {
     Map<Integer, TaxRate> dishes = new HashMap<>();
     List<Option> options = new ArrayList<>();
+    Map<Integer, List<TaxRate>> parts = new HashMap<>();
     TaxRate delivery = null;
     TaxRate service = null;
     boolean feesFollowFood = false;
@@ -103,6 +110,8 @@ record AppliedRates(
       } else if (line.kind() == Kind.OPTION) {
         long unitPence = line.amountPence() / ordered.get(line.line()).quantity();
         options.add(new Option(line.line(), line.name(), unitPence, line.rate()));
+      } else if (line.kind() == Kind.PART) {
+        parts.computeIfAbsent(line.line(), any -> new ArrayList<>()).add(line.rate());
       } else if (line.kind() == Kind.DELIVERY_FEE) {
         delivery = line.rate();
       } else if (line.kind() == Kind.SERVICE_FEE) {
@@ -110,7 +119,12 @@ record AppliedRates(
       }
     }
     return new AppliedRates(
-        dishes, options, delivery, service, feesFollowFood, breakdown.hasFreeDelivery());
+        dishes, options, parts, delivery, service, feesFollowFood, breakdown.hasFreeDelivery());
+  }
+
+  /** Null if no rate is stated. */
+  TaxRate ofPart(int line, int part) {
+    return parts.containsKey(line) ? parts.get(line).get(part) : null;
   }
 
   private static Map<Integer, TaxRate> dishRates(Vat vat, List<QuotedLine> lines) {

@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.cluster.ServiceFee;
+import grapevine.ordering.restaurants.MealDeals;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.StockStorageSchema.StockFact;
 import grapevine.ordering.vouchers.VoucherStorageSchema.VoucherFact;
 import java.util.List;
@@ -39,32 +41,41 @@ public record BasketAvailability(
   }
 
   /** Whether anything in the basket is limited. */
-  public boolean touch(QuoteRequest request) {
+  public boolean touch(QuoteRequest request, Menu menu) {
     return voucher != null
         || quarters.isLimited()
-        || request.lines().stream().anyMatch(line -> stock.left(line.itemId()) != null);
+        || (stock.isLimited()
+            && request.lines().stream()
+                .flatMap(line -> MealDeals.dishesIn(menu, line.itemId(), line.choices()).stream())
+                .anyMatch(itemId -> stock.left(itemId) != null));
   }
 
   /**
-   * Adds up the lines of each dish. The first line that exceeds the portions left gets an issue.
+   * Adds up the portions of each dish, also in meal deals. The first line that exceeds the portions left gets an issue.
    */
-  void check(QuoteRequest request, List<QuoteIssue> issues) {
+  void check(QuoteRequest request, Menu menu, List<QuoteIssue> issues) {
     TreeMap<String, Long> ordered = new TreeMap<>();
-    for (int i = 0; i < request.lines().size(); i++) {
+    for (int i = 0; stock.isLimited() && i < request.lines().size(); i++) {
       BasketLine line = request.lines().get(i);
-      Integer left = stock.left(line.itemId());
-      if (left != null && line.quantity() > 0) {
-        long before = ordered.getOrDefault(line.itemId(), 0L);
-        long now = ordered.merge(line.itemId(), (long) line.quantity(), Long::sum);
-        if (before <= left && now > left) {
-          issues.add(soldOut("/lines/" + i + "/itemId", left));
+      for (String itemId : MealDeals.dishesIn(menu, line.itemId(), line.choices())) {
+        Integer left = stock.left(itemId);
+        if (left != null && line.quantity() > 0) {
+          long before = ordered.getOrDefault(itemId, 0L);
+          long now = ordered.merge(itemId, (long) line.quantity(), Long::sum);
+          if (before <= left && now > left) {
+            Optional<Menu.Entry> part = itemId.equals(line.itemId()) ? Optional.empty() : menu.find(itemId);
+            issues.add(soldOut("/lines/" + i + "/itemId", left, part.map(it -> it.item().name())));
+          }
         }
       }
     }
   }
 
-  private static QuoteIssue soldOut(String pointer, int left) {
-    String detail = left == 0 ? "it is sold out" : "only " + left + " left";
+  private static QuoteIssue soldOut(String pointer, int left, Optional<String> part) {
+    String detail =
+        left == 0
+            ? part.orElse("it") + " is sold out"
+            : "only " + left + " left" + part.map(" of "::concat).orElse("");
     return new QuoteIssue(QuoteIssue.Code.SOLD_OUT, pointer, detail);
   }
 

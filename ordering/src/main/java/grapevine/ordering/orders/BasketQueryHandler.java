@@ -70,7 +70,7 @@ public record BasketQueryHandler(
     // be looked up here. Otherwise a retry would be refused because the restaurant has closed
     // meanwhile, or the last portion is gone.
     boolean mustBeForced =
-        limits.touch(request) || voucherUse.isPresent() || isDecided(prepare.orderId());
+        restaurant.filter(found -> limits.touch(request, found.menu())).isPresent() || voucherUse.isPresent() || isDecided(prepare.orderId());
     boolean isLookedUp =
         prepare.thorough() || mustBeForced || quote.isEmpty() || !quote.get().orderable();
     Optional<Found> existing =

@@ -5,6 +5,7 @@ import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Variants;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,7 @@ final class ChoiceCheck {
   void check(List<String> choiceIds) {
     Set<String> chosen = new TreeSet<>();
     for (int i = 0; i < choiceIds.size(); i++) {
-      if (!chosen.add(choiceIds.get(i))) {
+      if (!chosen.add(choiceIds.get(i)) && !isDish(choiceIds.get(i))) {
         issues.add(
             new QuoteIssue(
                 Code.CHOICE_REPEATED, pointer + "/" + i, "each choice can be selected only once"));
@@ -40,7 +41,7 @@ final class ChoiceCheck {
     variant = Variants.of(item.options()).stream().filter(it -> chosen.contains(it.id())).findFirst();
     Set<String> unmatched = new TreeSet<>(chosen);
     for (Menu.Option option : item.options()) {
-      checkOption(option, chosen, unmatched);
+      checkOption(option, choiceIds, chosen, unmatched);
     }
     for (int i = 0; i < choiceIds.size(); i++) {
       if (unmatched.remove(choiceIds.get(i))) {
@@ -75,16 +76,24 @@ final class ChoiceCheck {
     return pence;
   }
 
-  private void checkOption(Menu.Option option, Set<String> chosen, Set<String> unmatched) {
+  /** "Any two pizzas" can be the same pizza twice. */
+  private boolean isDish(String choiceId) {
+    return item.options().stream()
+        .flatMap(option -> option.choices().stream())
+        .anyMatch(choice -> choice.dish() != null && choice.id().equals(choiceId));
+  }
+
+  private void checkOption(Menu.Option option, List<String> choiceIds, Set<String> chosen, Set<String> unmatched) {
     int count = 0;
     for (Menu.Choice choice : option.choices()) {
       if (chosen.contains(choice.id())) {
-        count++;
+        int times = choice.dish() == null ? 1 : Collections.frequency(choiceIds, choice.id());
+        count += times;
         unmatched.remove(choice.id());
         boolean isPricedByVariant = variant.isPresent() && !option.hasVariants();
         long price = isPricedByVariant ? choice.priceWith(variantName()) : choice.pricePence();
-        valid.add(choice.withPrice(price));
-        pence = Money.sum(pence, price);
+        valid.addAll(Collections.nCopies(times, choice.withPrice(price)));
+        pence = Money.sum(pence, Money.times(price, times));
       }
     }
     if (count < option.min()) {

@@ -224,10 +224,22 @@ public record Order(
       return this;
     }
     List<QuotedLine> changed = new ArrayList<>();
-    long subtotal = 0;
     for (int i = 0; i < lines.size(); i++) {
-      QuotedLine line = lines.get(i).withLeft(left.getOrDefault(i, Bounds.QUANTITY));
-      changed.add(line);
+      changed.add(lines.get(i).withLeft(left.getOrDefault(i, Bounds.QUANTITY)));
+    }
+    return shortenedTo(changed);
+  }
+
+  /** The same order after a failed ID check, priced as in {@link #withLeft}. */
+  public Order withoutAdultsOnly() {
+    return hasAdultsOnly()
+        ? shortenedTo(lines.stream().map(QuotedLine::withoutAdultsOnly).toList())
+        : this;
+  }
+
+  private Order shortenedTo(List<QuotedLine> changed) {
+    long subtotal = 0;
+    for (QuotedLine line : changed) {
       subtotal = Money.sum(subtotal, line.linePence());
     }
     Copy copy = new Copy();
@@ -377,9 +389,9 @@ public record Order(
     return !events.isEmpty() && events.get(0).by().equals(BY_RESTAURANT);
   }
 
-  /** Whether the kitchen has taken dishes off. */
+  /** Whether dishes were taken off. */
   public boolean wasShortened() {
-    return lines.stream().anyMatch(line -> line.ordered() != null);
+    return lines.stream().anyMatch(QuotedLine::wasShortened);
   }
 
   /** When the order appears in the kitchen. */

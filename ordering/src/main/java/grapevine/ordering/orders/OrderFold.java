@@ -38,11 +38,13 @@ public final class OrderFold {
     Map<Integer, Integer> left = new HashMap<>();
     Map<Integer, Integer> corrected = new HashMap<>();
     List<OrderCommand> completions = new ArrayList<>();
+    boolean hasFailedIdCheck = false;
     Order order = before.after(status, events.stream().map(OrderEvent::event).toList());
     for (OrderEvent event : events) {
       if (event instanceof RemoveOrderItems shorten) {
         Map<Integer, Integer> into = shorten.byOperator() == null ? left : corrected;
         shorten.lines().forEach(line -> into.merge(line.line(), line.quantity(), Math::min));
+        hasFailedIdCheck |= shorten.idCheckedBy() != null;
       } else if (event instanceof OrderCommand command) {
         if (command.readyAtMillis() != null) {
           order = order.withReadyAt(Rfc3339.ofMillis(command.readyAtMillis()));
@@ -52,7 +54,7 @@ public final class OrderFold {
         }
       }
     }
-    order = order.withLeft(left);
+    order = (hasFailedIdCheck ? order.withoutAdultsOnly() : order).withLeft(left);
     // If one of those who completed an order saw a sum to collect, it counts as collected.
     if (!completions.isEmpty() && completions.stream().allMatch(it -> it.paidOnline() != null)) {
       order = order.completedAsPaid();

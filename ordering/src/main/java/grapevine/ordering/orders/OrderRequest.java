@@ -17,6 +17,7 @@ import java.util.List;
  * @param wantedAt as in {@link QuoteRequest}
  * @param doorNote as in {@link OrderPrivacySettings}
  * @param paymentMethod null, and then not written, to pay at the door without saying how
+ * @param ageConfirmed true if the customer confirms being an adult; else null, and not written
  */
 public record OrderRequest(
     String restaurantId,
@@ -30,8 +31,10 @@ public record OrderRequest(
     Long expectedTotalPence,
     @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote,
-    @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod paymentMethod) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod paymentMethod,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean ageConfirmed) {
   public OrderRequest {
+    ageConfirmed = Boolean.TRUE.equals(ageConfirmed) ? true : null;
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     if (service == null) {
       throw new IllegalArgumentException("service is required: DELIVERY or COLLECTION");
@@ -43,6 +46,23 @@ public record OrderRequest(
     Bounds.optional("note", note, Bounds.NOTE_CHARS);
     Bounds.time("wantedAt", wantedAt);
     Bounds.optional("doorNote", doorNote, Bounds.NOTE_CHARS);
+  }
+
+  /** A request that does not confirm the customer's age. */
+  public OrderRequest(
+      String restaurantId,
+      FulfilmentType service,
+      String postcode,
+      List<BasketLine> lines,
+      String voucher,
+      long tipPence,
+      DeliverTo deliverTo,
+      String note,
+      Long expectedTotalPence,
+      String wantedAt,
+      String doorNote,
+      PaymentMethod paymentMethod) {
+    this(restaurantId, service, postcode, lines, voucher, tipPence, deliverTo, note, expectedTotalPence, wantedAt, doorNote, paymentMethod, null);
   }
 
   @JsonCreator
@@ -58,7 +78,8 @@ public record OrderRequest(
       @JsonProperty("expectedTotalPence") Long expectedTotalPence,
       @JsonProperty("wantedAt") String wantedAt,
       @JsonProperty("doorNote") String doorNote,
-      @JsonProperty("paymentMethod") PaymentMethod paymentMethod) {
+      @JsonProperty("paymentMethod") PaymentMethod paymentMethod,
+      @JsonProperty("ageConfirmed") Boolean ageConfirmed) {
     long tip = tipPence == null ? 0 : tipPence;
     return new OrderRequest(
         restaurantId,
@@ -72,7 +93,12 @@ public record OrderRequest(
         expectedTotalPence,
         wantedAt,
         doorNote,
-        paymentMethod);
+        paymentMethod,
+        ageConfirmed);
+  }
+
+  public OrderRequest withAgeConfirmed(boolean isConfirmed) {
+    return new OrderRequest(restaurantId, service, postcode, lines, voucher, tipPence, deliverTo, note, expectedTotalPence, wantedAt, doorNote, paymentMethod, isConfirmed);
   }
 
   /** {@code deliverTo} as it is sent: only a delivery needs an address. */

@@ -14,6 +14,7 @@ import java.util.List;
  * @param answerBy until when the restaurant must answer; null if it has answered
  * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
  * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param checkId null, and then not written, if nothing that is left is for adults only
  * @param vat as in {@link Quote}
  * @param toCollectPence this and the rest as in {@link Order}
  */
@@ -23,11 +24,24 @@ public record OrderResponse(
     String answerBy,
     boolean mentionsAllergy,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
+    @JsonInclude(JsonInclude.Include.NON_NULL) IdCheck checkId,
     @JsonInclude(JsonInclude.Include.NON_NULL) List<VatShare> vat,
     long toCollectPence,
     boolean paid,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unpaidPence,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) long owedPence) {
+  /**
+   * What becomes of the order if the customer shows no proof of age. A driver must know this in
+   * advance, because there may be no connection at the door.
+   *
+   * @param restLeft false if nothing would be left to hand over
+   */
+  public record IdCheck(boolean restLeft, long restToCollectPence) {
+    static IdCheck of(Order rest) {
+      return new IdCheck(rest.subtotalPence() > 0, rest.toCollectPence());
+    }
+  }
+
   /** One page of orders, as the API returns it. */
   public record Page(List<?> items, String nextCursor) {}
 
@@ -40,6 +54,7 @@ public record OrderResponse(
             || AllergyMentionDetector.isIn(order.doorNote())
             || order.lines().stream().anyMatch(line -> AllergyMentionDetector.isIn(line.note())),
         order.cameByTelephone() ? true : null,
+        order.hasAdultsOnly() ? IdCheck.of(order.withoutAdultsOnly()) : null,
         VatShare.ifRated(order.compactBreakdown()),
         order.toCollectPence(),
         order.isPaid(),

@@ -30,6 +30,8 @@ public record PriceBreakdown(
     DISH,
     /** An option with a rate of its own. */
     OPTION,
+    /** A dish in a meal deal, with its share of the price. Every part of the line has one. */
+    PART,
     DELIVERY_FEE,
     SERVICE_FEE,
     /** A tip is outside tax, which is not the same as having no stated rate. */
@@ -40,7 +42,7 @@ public record PriceBreakdown(
    * A part of the total that has one rate.
    *
    * @param line the index in the order's lines; null for fees and the tip
-   * @param name the option's name; null for other kinds
+   * @param name the name of the option or part; null for other kinds
    * @param amountPence for the whole quantity, before the discount
    * @param rate null if no rate is stated, and for the tip
    * @param followsFood true for a fee that is split between the food's rates; else null
@@ -63,7 +65,7 @@ public record PriceBreakdown(
 
     @JsonIgnore
     public boolean isFood() {
-      return kind == Kind.DISH || kind == Kind.OPTION;
+      return kind == Kind.DISH || kind == Kind.OPTION || kind == Kind.PART;
     }
   }
 

@@ -40,6 +40,14 @@ final class PriceBreakdownCalculator {
     return new PriceBreakdown(currency, all.stream().map(Draft::toLine).toList());
   }
 
+  /**
+   * Divides the price of a meal deal between its parts by their selling prices. No part gets more
+   * than its selling price: a burger meal that names only its side and drink keeps the rest.
+   */
+  static long[] splitDeal(long pence, long[] sellingPence) {
+    return Money.split(Math.min(pence, Money.sum(sellingPence)), sellingPence);
+  }
+
   private static List<Draft> food(List<QuotedLine> lines, AppliedRates rates) {
     List<Draft> food = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
@@ -49,6 +57,12 @@ final class PriceBreakdownCalculator {
       }
       Draft dish = new Draft(Kind.DISH, i, null, line.linePence(), rates.dishes().get(i));
       food.add(dish);
+      for (int p = 0; p < line.parts().size(); p++) {
+        QuotedLine.Part part = line.parts().get(p);
+        long pence = Money.times(part.sharePence(), line.quantity());
+        dish.amountPence -= pence;
+        food.add(new Draft(Kind.PART, i, part.choice(), pence, rates.ofPart(i, p)));
+      }
       for (AppliedRates.Option option : rates.options()) {
         if (option.line() == i) {
           long pence = Money.times(option.unitPence(), line.quantity());

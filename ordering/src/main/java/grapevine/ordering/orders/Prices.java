@@ -13,4 +13,14 @@ public interface Prices {
   long serviceFeePence();
 
   long tipPence();
+
+  /** Whether anything that is left is for adults only. */
+  default boolean hasAdultsOnly() {
+    for (QuotedLine line : lines()) {
+      if (line.adultsOnly() != null && line.quantity() > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

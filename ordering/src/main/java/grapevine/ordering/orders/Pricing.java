@@ -11,6 +11,7 @@ import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DietaryInfo;
+import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.Vat;
@@ -63,7 +64,7 @@ public record Pricing(BuiltInCatalogue catalogue) {
             vat != null);
     List<PricedLine> priced = pricedLines(restaurant, request, occasion, issues);
     List<QuotedLine> lines = priced.stream().map(PricedLine::line).toList();
-    limits.check(request, issues);
+    limits.check(request, restaurant.menu(), issues);
     long subtotal = 0;
     for (QuotedLine line : lines) {
       subtotal = Money.sum(subtotal, line.linePence());
@@ -144,7 +145,8 @@ public record Pricing(BuiltInCatalogue catalogue) {
       issues.add(new QuoteIssue(Code.ITEM_UNKNOWN, pointer + "/itemId", detail));
       return Optional.empty();
     }
-    Menu.Item item = found.get().item().at(occasion.cookAtMillis()).pricedFor(occasion.service());
+    Menu.Item own = found.get().item().at(occasion.cookAtMillis()).pricedFor(occasion.service());
+    Menu.Item item = MealDeals.resolved(restaurant.menu(), own, occasion.cookAtMillis());
     checkAvailability(found.get(), occasion, pointer + "/itemId", issues);
     if (!item.inStock()) {
       issues.add(
@@ -160,7 +162,11 @@ public record Pricing(BuiltInCatalogue catalogue) {
     choices.check(line.choices());
     long unit = Money.sum(item.pricePence(), choices.pence());
     long linePence = Money.times(unit, line.quantity());
-    DietaryInfo.Allergens allergens = DietaryInfo.allergens(item, choices.chosen());
+    ChosenParts parts = new ChosenParts(restaurant.menu(), item, choices.chosen(), occasion.service());
+    parts.forEach(
+        (choice, dish) ->
+            checkAvailability(dish, occasion, pointer + "/choices/" + line.choices().indexOf(choice.id()), issues));
+    DietaryInfo.Allergens allergens = parts.allergens();
     // Nobody must rely on what was invented for a real place.
     boolean isReal = !restaurant.hasInventedMenu();
     boolean isComplete = allergens.notStatedFor().isEmpty();
@@ -173,13 +179,15 @@ public record Pricing(BuiltInCatalogue catalogue) {
             unit,
             linePence,
             choices.names(),
-            DietaryInfo.diet(item, choices.chosen()),
+            parts.diet(),
             isReal && isComplete ? allergens.contains() : null,
             line.note(),
             null,
             found.get().isNameShared() ? found.get().category().name() : null,
             choices.variantName(),
-            isReal && isPartlyKnown && occasion.isSeventhLevel() ? allergens : null);
+            isReal && isPartlyKnown && occasion.isSeventhLevel() ? allergens : null,
+            parts.hasAdultsOnly() ? true : null,
+            parts.quoted());
     return Optional.of(new PricedLine(quoted, choices.chosen()));
   }
 

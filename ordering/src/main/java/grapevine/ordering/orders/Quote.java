@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.payments.PaymentMethod;
@@ -50,6 +51,13 @@ public record Quote(
 
   Quote with(PriceBreakdown compact) {
     return with(issues, paymentMethods, compact, VatShare.ifRated(compact));
+  }
+
+  /** Whether the basket has food or drink for adults only. The field is written only if so. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean ageConfirmationRequired() {
+    return hasAdultsOnly();
   }
 
   public boolean has(QuoteIssue.Code code) {

@@ -33,6 +33,8 @@ public record QuoteIssue(Code code, String pointer, String detail) {
     TOO_FAR_AHEAD,
     /** The restaurant takes no more orders for this quarter of an hour. */
     QUARTER_FULL,
+    /** Only an order is refused for this: a quote has {@code ageConfirmationRequired} instead. */
+    AGE_NOT_CONFIRMED,
     CHOICE_SOLD_OUT,
     /** The hours of the dish or its heading exclude the time that the order is for. */
     ITEM_OUTSIDE_HOURS,

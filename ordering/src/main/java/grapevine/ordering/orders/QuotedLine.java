@@ -6,7 +6,9 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
 import grapevine.ordering.restaurants.DietaryInfo;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A basket line with its price. An order keeps its priced lines, even if the menu changes later.
@@ -22,6 +24,8 @@ import java.util.List;
  *     not written
  * @param variant the name of the chosen variant, which is among the choices too; else null
  * @param knownAllergens what is known although {@code allergens} is null; null if nothing is known
+ * @param adultsOnly true if the dish, or a part of it, is for adults only; else null
+ * @param parts the dishes in one portion of a meal deal; empty, and not written, for other dishes
  */
 public record QuotedLine(
     String itemId,
@@ -38,12 +42,27 @@ public record QuotedLine(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordered,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
     @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) String variant,
-    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DietaryInfo.Allergens knownAllergens) {
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) DietaryInfo.Allergens knownAllergens,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean adultsOnly,
+    @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Part> parts) {
+
+  /**
+   * A dish in a meal deal.
+   *
+   * @param choice the name of the choice that stands for the dish
+   * @param sharePence its share of the line's unit price
+   * @param adultsOnly true if a failed ID check removes this part from the line; else null
+   * @param removed true after that has happened; else null
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Part(
+      String itemId, String name, String choice, long sharePence, Boolean adultsOnly, Boolean removed) {}
 
   public QuotedLine {
     choices = Bounds.list("choices", choices, Bounds.CHOICES);
     diet = diet == null ? null : List.copyOf(diet);
     allergens = allergens == null ? null : List.copyOf(allergens);
+    parts = Bounds.list("parts", parts, Bounds.CHOICES);
   }
 
   /** A line with only the fields that feature level 6 has. */
@@ -60,7 +79,7 @@ public record QuotedLine(
       Integer ordered,
       String heading) {
     this(itemId, name, quantity, unitPricePence, linePence, choices, diet, allergens, note, ordered,
-        heading, null, null);
+        heading, null, null, null, List.of());
   }
 
   /** A line without diets and allergens. */
@@ -80,6 +99,43 @@ public record QuotedLine(
     return left >= quantity ? this : with(left, Money.times(unitPricePence, left), note, first);
   }
 
+  /** The line after a failed ID check. A meal deal keeps the parts that anybody may have. */
+  QuotedLine withoutAdultsOnly() {
+    if (adultsOnly == null) {
+      return this;
+    }
+    long unit = unitPricePence;
+    List<String> chosen = new ArrayList<>(choices);
+    List<Part> after = new ArrayList<>();
+    for (Part part : parts) {
+      if (part.adultsOnly == null) {
+        after.add(part);
+      } else {
+        unit -= part.sharePence;
+        chosen.remove(part.choice);
+        after.add(new Part(part.itemId, part.name, part.choice, 0, true, true));
+      }
+    }
+    if (after.equals(parts) || unit == 0) {
+      return withLeft(0);
+    }
+    return new QuotedLine(
+        itemId, name, quantity, unit, Money.times(unit, quantity), chosen, diet, allergens, note,
+        ordered, heading, variant, knownAllergens, null, after);
+  }
+
+  boolean wasShortened() {
+    return ordered != null || parts.stream().anyMatch(part -> part.removed != null);
+  }
+
+  /** Adds the portions of this line to counts by dish id. A meal deal adds its parts too. */
+  void addPortionsTo(Map<String, Long> portions) {
+    portions.merge(itemId, (long) quantity, Long::sum);
+    for (Part part : parts) {
+      portions.merge(part.itemId, part.removed == null ? quantity : 0L, Long::sum);
+    }
+  }
+
   QuotedLine withoutNote() {
     return note == null ? this : with(quantity, linePence, null, ordered);
   }
@@ -87,11 +143,11 @@ public record QuotedLine(
   private QuotedLine with(int count, long pence, String text, Integer first) {
     return new QuotedLine(
         itemId, name, count, unitPricePence, pence, choices, diet, allergens, text, first, heading,
-        variant, knownAllergens);
+        variant, knownAllergens, adultsOnly, parts);
   }
 
   int level() {
-    if (variant != null || knownAllergens != null) {
+    if (variant != null || knownAllergens != null || adultsOnly != null || !parts.isEmpty()) {
       return FeatureLevel.SEVENTH;
     }
     if (heading != null) {

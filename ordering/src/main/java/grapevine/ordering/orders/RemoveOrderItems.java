@@ -6,18 +6,21 @@ import grapevine.ordering.Bounds;
 import java.util.List;
 
 /**
- * Removes sold-out dishes from an order. If several updates remove dishes from one order, the
+ * Removes dishes from an order: those that have run out, or those for adults only. If several updates remove dishes from one order, the
  * smallest quantity of each line wins, so their sequence does not matter.
  *
  * @param reason null, and then not written, if none was given
  * @param byOperator true if an operator corrects a completed order; else null, and not written
+ * @param idCheckedBy who has seen no proof of age, and so removes all that is for adults only; else
+ *     null, and not written
  */
 public record RemoveOrderItems(
     String orderId,
     List<RemainingQuantity> lines,
     @JsonInclude(JsonInclude.Include.NON_NULL) String reason,
     long atMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator,
+    @JsonInclude(JsonInclude.Include.NON_NULL) ActorRole idCheckedBy)
     implements OrderEvent {
   /**
    * @param line the line's place in the order, from 0
@@ -36,23 +39,33 @@ public record RemoveOrderItems(
     Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
   }
 
+  /** Removes the given quantities only. */
+  public RemoveOrderItems(
+      String orderId, List<RemainingQuantity> lines, String reason, long atMillis, Boolean byOperator) {
+    this(orderId, lines, reason, atMillis, byOperator, null);
+  }
+
   /** By the kitchen. */
   public RemoveOrderItems(
       String orderId, List<RemainingQuantity> lines, String reason, long atMillis) {
     this(orderId, lines, reason, atMillis, null);
   }
 
+  public static RemoveOrderItems failedIdCheck(String orderId, ActorRole by, long atMillis) {
+    return new RemoveOrderItems(orderId, List.of(), "No proof of age was shown", atMillis, null, by);
+  }
+
   @Override
   public int level() {
+    if (idCheckedBy != null) {
+      return FeatureLevel.SEVENTH;
+    }
     return byOperator == null ? FeatureLevel.ABOVE_FIRST : FeatureLevel.SIXTH;
   }
 
   @Override
   public Order.Event event() {
-    return Order.Event.of(
-        "SHORTENED",
-        atMillis,
-        byOperator == null ? ActorRole.RESTAURANT : ActorRole.OPERATOR,
-        reason);
+    ActorRole by = byOperator == null ? ActorRole.RESTAURANT : ActorRole.OPERATOR;
+    return Order.Event.of("SHORTENED", atMillis, idCheckedBy == null ? by : idCheckedBy, reason);
   }
 }

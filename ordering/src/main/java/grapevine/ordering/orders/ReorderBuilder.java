@@ -2,11 +2,11 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.restaurants.Menu;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Builds a basket from today's menu that repeats an earlier order. An order stores its dishes'
@@ -45,26 +45,23 @@ public final class ReorderBuilder {
 
   private static List<String> choices(
       Menu.Item item, List<String> names, List<ReorderBasket.Missing> missing) {
-    TreeSet<String> taken = new TreeSet<>();
     List<String> ids = new ArrayList<>();
     for (String name : names) {
-      Optional<String> id = choice(item, name, taken);
+      Optional<String> id = choice(item, name, ids);
       id.ifPresentOrElse(
-          found -> {
-            taken.add(found);
-            ids.add(found);
-          },
+          ids::add,
           () -> missing.add(new ReorderBasket.Missing(item.id(), item.name(), name)));
     }
     return ids;
   }
 
-  private static Optional<String> choice(Menu.Item item, String name, TreeSet<String> taken) {
+  private static Optional<String> choice(Menu.Item item, String name, List<String> taken) {
     Optional<String> spare = Optional.empty();
     for (Menu.Option option : item.options()) {
-      long count = option.choices().stream().filter(each -> taken.contains(each.id())).count();
+      long count = option.choices().stream().mapToLong(each -> Collections.frequency(taken, each.id())).sum();
       for (Menu.Choice choice : option.choices()) {
-        if (choice.name().equals(name) && !taken.contains(choice.id()) && count < option.max()) {
+        boolean isFree = choice.dish() != null || !taken.contains(choice.id());
+        if (choice.name().equals(name) && isFree && count < option.max()) {
           if (count < option.min()) {
             return Optional.of(choice.id());
           }

@@ -82,7 +82,7 @@ public final class ReservationAdjustments implements AutoCloseable {
   private static SortedMap<String, Long> left(Order order) {
     SortedMap<String, Long> left = new TreeMap<>();
     if (order.wasShortened()) {
-      order.lines().forEach(line -> left.merge(line.itemId(), (long) line.quantity(), Long::sum));
+      order.lines().forEach(line -> line.addPortionsTo(left));
     }
     return left;
   }

@@ -17,7 +17,7 @@ record StockRules(ForcedState state) {
   List<Portions> portionsOf(PlaceOrder order) {
     StockFact stock = StockStorageSchema.stock(state, order.restaurantId());
     Map<String, Long> ordered = new LinkedHashMap<>();
-    order.lines().forEach(line -> ordered.merge(line.itemId(), (long) line.quantity(), Long::sum));
+    order.lines().forEach(line -> line.addPortionsTo(ordered));
     ordered.keySet().removeIf(itemId -> stock.left(itemId) == null);
     List<Portions> portions = new ArrayList<>();
     ordered.forEach(

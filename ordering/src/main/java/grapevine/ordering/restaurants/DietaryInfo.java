@@ -48,7 +48,8 @@ public final class DietaryInfo {
     return suited(base, extras(item, chosen, variant));
   }
 
-  private static List<String> suited(List<String> base, List<Menu.Choice> choices) {
+  /** Those of the base diets that every choice suits. */
+  public static List<String> suited(List<String> base, List<Menu.Choice> choices) {
     List<String> suited =
         DishDetails.DIETS.stream()
             .filter(diet -> suits(base, diet))

@@ -73,6 +73,7 @@ public final class DishSizeDetector {
   /** Imports went by the name of the choice, and the command line by that of the option. */
   private static boolean isMadeUp(Menu.Option option, Menu.Choice choice) {
     return choice.diet() != null
+        && choice.dish() == null
         && choice.diet().containsAll(DishDetails.DIETS)
         && (AMOUNT.matcher(lower(choice.name())).matches()
             || lower(option.name()).matches("sizes?"));

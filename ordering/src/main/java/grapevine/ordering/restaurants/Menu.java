@@ -200,6 +200,12 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       return with(pence, priced, inStock, portionsLeft, backAt, outsideHours);
     }
 
+    /** The meal deal with what it takes from other dishes. */
+    Item with(List<Option> offered, List<String> inAll, List<String> inSome) {
+      return new Item(id, name, pricePence, diet, inAll, inStock, portionsLeft, offered, description,
+          allergensStated, backAt, rules, inSome, outsideHours);
+    }
+
     private Item with(
         long pence,
         List<Option> offered,
@@ -214,7 +220,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
   /**
    * A group of choices for a dish. The customer must pick from {@code min} to {@code max} different
-   * choices. A shared option group is an option too; see {@link OptionGroupIds}.
+   * choices; only a choice that stands for a dish can be repeated. A shared option group is an option too; see {@link OptionGroupIds}.
    *
    * @param variants true if the choices are the dish's {@link Variants}; else null, and not written
    */
@@ -237,6 +243,16 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
 
     public boolean hasVariants() {
       return variants != null;
+    }
+
+    /** Whether a choice stands for another dish; see {@link MealDeals}. */
+    public boolean namesDishes() {
+      for (Choice choice : choices) {
+        if (choice.dish != null) {
+          return true;
+        }
+      }
+      return false;
     }
 
     public Option withChoices(List<Choice> others) {
@@ -266,7 +282,10 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     private boolean lacksChoices() {
       int left = 0;
       for (int i = 0; i < choices.size() && left < min; i++) {
-        left += choices.get(i).soldOut == null ? 1 : 0;
+        Choice choice = choices.get(i);
+        if (choice.soldOut == null) {
+          left += choice.dish == null ? 1 : min;
+        }
       }
       return left < min;
     }

@@ -145,7 +145,7 @@ public record RestaurantQueryHandler(
     }
     StockFact stock = StockStorageSchema.stockOf(get.restaurantId(), facts);
     return new RestaurantQuery.FoundMenu(
-        stock.applyTo(run.get().restaurant().menu().at(get.atMillis())));
+        MealDeals.shown(stock.applyTo(run.get().restaurant().menu().at(get.atMillis())), get.atMillis()));
   }
 
   private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {

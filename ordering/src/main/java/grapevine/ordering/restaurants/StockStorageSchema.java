@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.accounts.FactReader;
@@ -39,6 +40,12 @@ public final class StockStorageSchema {
     public Integer left(String itemId) {
       Integer count = portions.get(itemId);
       return count == null ? null : Integer.valueOf(Math.max(0, count));
+    }
+
+    /** Whether any dish is limited. */
+    @JsonIgnore
+    public boolean isLimited() {
+      return !portions.isEmpty();
     }
 
     /** The menu with the portions that are left. */

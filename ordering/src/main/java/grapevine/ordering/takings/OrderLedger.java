@@ -186,10 +186,12 @@ public final class OrderLedger {
     LedgerAmounts before = SaleParts.of(sold.breakdown()).amounts();
     enter("0", Kind.SALE, null, before);
     Map<Integer, Integer> left = new TreeMap<>();
+    Order allowed = placed;
     for (OrderProgress.Event event : events(it -> it.operation() instanceof RemoveOrderItems)) {
       if (event.operation() instanceof RemoveOrderItems shorten && shorten.byOperator() == null) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
-        sold = placed.withLeft(left);
+        allowed = shorten.idCheckedBy() == null ? allowed : placed.withoutAdultsOnly();
+        sold = allowed.withLeft(left);
         LedgerAmounts after = SaleParts.of(sold.breakdown()).amounts();
         enter("1" + idOf(event), Kind.SHORTENING, null, after.minus(before));
         before = after;

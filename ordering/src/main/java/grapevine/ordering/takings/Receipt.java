@@ -64,7 +64,7 @@ public record Receipt(
   /**
    * @param heading as in {@link QuotedLine}
    * @param vatPercent null if none is stated
-   * @param options those that have a rate of their own; their prices are part of {@code linePence}
+   * @param options those that have a rate of their own, and the parts of a meal deal; their prices are part of {@code linePence}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Line(
@@ -78,8 +78,17 @@ public record Receipt(
     public Line {
       options = options == null ? List.of() : List.copyOf(options);
     }
+
+    /** A meal deal whose parts have all of its price needs no rate of its own. */
+    private boolean lacksRate() {
+      boolean isAllInParts =
+          !options.isEmpty() && options.stream().mapToLong(Option::pence).sum() == linePence;
+      return (vatPercent == null && !isAllInParts)
+          || options.stream().anyMatch(option -> option.vatPercent == null);
+    }
   }
 
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Option(String name, long pence, TaxRate vatPercent) {}
 
   public record Paid(ReportedPaymentMethod way, long pence) {}
@@ -124,11 +133,13 @@ public record Receipt(
 
   private static List<Line> lines(Order order, PriceBreakdown breakdown) {
     List<Line> lines = new ArrayList<>();
+    boolean hasRates = breakdown.hasRates();
     for (PriceBreakdown.Line dish : ofKind(breakdown, PriceBreakdown.Kind.DISH)) {
       QuotedLine line = order.lines().get(dish.line());
       List<Option> options =
-          ofKind(breakdown, PriceBreakdown.Kind.OPTION).stream()
-              .filter(option -> option.line().equals(dish.line()))
+          breakdown.lines().stream()
+              .filter(option -> hasRates && option.kind() != dish.kind() && dish.line().equals(option.line()))
+              .filter(option -> option.amountPence() > 0)
               .map(option -> new Option(option.name(), option.amountPence(), option.rate()))
               .toList();
       lines.add(
@@ -202,7 +213,7 @@ public record Receipt(
     if (seller.address == null) {
       return Optional.of("This is not a VAT invoice: the seller's address is missing." + ask);
     }
-    if (lines.stream().anyMatch(line -> line.vatPercent == null)) {
+    if (lines.stream().anyMatch(Line::lacksRate)) {
       return Optional.of("This is not a VAT invoice: some dishes have no stated rate." + ask);
     }
     return breakdown.unratedPence() > 0

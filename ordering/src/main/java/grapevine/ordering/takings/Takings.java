@@ -64,7 +64,7 @@ public record Takings(
           LedgerReport.NONE);
 
   private static final Comparator<Dish> MOST_SOLD =
-      Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);
+      Comparator.comparingLong(Dish::portions).reversed().thenComparing(Dish::name);
 
   public Takings {
     services = List.copyOf(services);
@@ -77,13 +77,15 @@ public record Takings(
    * @param itemId null, and then not written, below feature level 6
    * @param name as in its newest order
    * @param heading as in {@link QuotedLine}
+   * @param inDeals further portions that were sold in meal deals, whose money counts for the deal
    */
   public record Dish(
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String itemId,
       String name,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
       long quantity,
-      long totalPence) {
+      long totalPence,
+      @JsonView(FeatureLevel.Seventh.class) @JsonInclude(JsonInclude.Include.NON_NULL) Long inDeals) {
     /** The texts are shared, because the takings of many days are remembered. */
     private static Dish of(QuotedLine line) {
       return new Dish(
@@ -91,7 +93,16 @@ public record Takings(
           line.name().intern(),
           line.heading(),
           line.quantity(),
-          line.linePence());
+          line.linePence(),
+          null);
+    }
+
+    private static Dish of(QuotedLine.Part part, long portions) {
+      return new Dish(part.itemId().intern(), part.name().intern(), null, 0, 0, portions);
+    }
+
+    private long portions() {
+      return inDeals == null ? quantity : quantity + inDeals;
     }
 
     private String key() {
@@ -99,12 +110,14 @@ public record Takings(
     }
 
     private Dish plus(Dish older) {
+      long parts = portions() - quantity + older.portions() - older.quantity;
       return new Dish(
           itemId,
           name,
           heading == null ? older.heading : heading,
           quantity + older.quantity,
-          totalPence + older.totalPence);
+          totalPence + older.totalPence,
+          parts == 0 ? null : Long.valueOf(parts));
     }
   }
 
@@ -211,7 +224,16 @@ public record Takings(
       }
       order.lines().stream()
           .filter(line -> line.quantity() > 0)
-          .forEach(line -> count(Dish.of(line)));
+          .forEach(this::count);
+    }
+
+    private void count(QuotedLine line) {
+      count(Dish.of(line));
+      for (QuotedLine.Part part : line.parts()) {
+        if (part.removed() == null) {
+          count(Dish.of(part, line.quantity()));
+        }
+      }
     }
 
     private void count(Dish sold) {

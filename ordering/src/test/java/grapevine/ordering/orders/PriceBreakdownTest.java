@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The laws of a breakdown, on seeded random orders. */
@@ -39,7 +40,7 @@ class PriceBreakdownTest {
     for (int seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);
       boolean isFreeDelivery = random.nextInt(5) == 0;
-      Amounts amounts = amounts(random, isFreeDelivery);
+      Amounts amounts = withDeals(amounts(random, isFreeDelivery), random);
       AppliedRates rates = rates(random, amounts, isFreeDelivery);
       PriceBreakdown stored = PriceBreakdownCalculator.calculate("GBP", amounts, rates).compact();
       Order order = order(amounts, null, new OrderBillingTerms(null, null, null, null, stored));
@@ -49,7 +50,27 @@ class PriceBreakdownTest {
         assertThat(order.breakdown())
             .as("seed %d keeps its rates", seed)
             .isEqualTo(PriceBreakdownCalculator.calculate("GBP", order, rates));
-        order = shortened(order, random);
+        order = random.nextInt(4) == 0 ? order.withoutAdultsOnly() : shortened(order, random);
+      }
+    }
+  }
+
+  @Test
+  void a_deal_is_split_by_selling_prices_and_no_part_gets_more_than_its_own() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      long price = pence(random);
+      long[] selling = sellingPrices(random);
+      long all = Money.sum(selling);
+
+      long[] shares = PriceBreakdownCalculator.splitDeal(price, selling);
+
+      assertThat(Money.sum(shares)).as("seed %d", seed).isEqualTo(Math.min(price, all));
+      for (int i = 0; i < shares.length; i++) {
+        assertThat(shares[i]).as("seed %d", seed).isBetween(0L, selling[i]);
+        assertThat(Math.abs(shares[i] * all - Math.min(price, all) * selling[i]))
+            .as("seed %d is within two pence", seed)
+            .isLessThanOrEqualTo(2 * all);
       }
     }
   }
@@ -190,6 +211,29 @@ class PriceBreakdownTest {
     return new Amounts(lines, discount, delivery, pence(random), pence(random));
   }
 
+  /** Makes a third of the lines meal deals, of which some parts are for adults only. */
+  private static Amounts withDeals(Amounts plain, Random random) {
+    List<QuotedLine> lines = new ArrayList<>(plain.lines);
+    lines.replaceAll(line -> random.nextInt(3) == 0 ? deal(line, random) : line);
+    return new Amounts(
+        lines, plain.discountPence, plain.deliveryFeePence, plain.serviceFeePence, plain.tipPence);
+  }
+
+  private static QuotedLine deal(QuotedLine line, Random random) {
+    List<QuotedLine.Part> parts = new ArrayList<>();
+    for (long share : PriceBreakdownCalculator.splitDeal(line.unitPricePence(), sellingPrices(random))) {
+      parts.add(new QuotedLine.Part("p", "Part", "Part", share, random.nextInt(3) == 0 ? true : null, null));
+    }
+    Boolean adultsOnly = parts.stream().anyMatch(part -> part.adultsOnly() != null) ? true : null;
+    return new QuotedLine(
+        line.itemId(), "Deal", line.quantity(), line.unitPricePence(), line.linePence(), List.of(),
+        null, null, null, null, null, null, null, adultsOnly, parts);
+  }
+
+  private static long[] sellingPrices(Random random) {
+    return LongStream.generate(() -> pence(random)).limit(1 + random.nextInt(4)).toArray();
+  }
+
   /** Rounding goes wrong at nothing and at a few pence. */
   private static long pence(Random random) {
     return random.nextInt(random.nextInt(3) == 0 ? 4 : 3_000);
@@ -198,9 +242,14 @@ class PriceBreakdownTest {
   private static AppliedRates rates(Random random, Amounts amounts, boolean isFreeDelivery) {
     Map<Integer, TaxRate> dishes = new HashMap<>();
     List<AppliedRates.Option> options = new ArrayList<>();
+    Map<Integer, List<TaxRate>> parts = new HashMap<>();
     for (int i = 0; i < amounts.lines.size(); i++) {
       dishes.compute(i, (line, none) -> random.nextInt(8) == 0 ? null : rate(random));
       long unitLeft = amounts.lines.get(i).unitPricePence();
+      for (QuotedLine.Part part : amounts.lines.get(i).parts()) {
+        parts.computeIfAbsent(i, any -> new ArrayList<>()).add(random.nextInt(8) == 0 ? null : rate(random));
+        unitLeft -= part.sharePence();
+      }
       while (unitLeft > 0 && random.nextInt(3) == 0) {
         long unit = 1 + random.nextLong(unitLeft);
         options.add(new AppliedRates.Option(i, "Can", unit, rate(random)));
@@ -209,7 +258,7 @@ class PriceBreakdownTest {
     }
     TaxRate delivery = random.nextBoolean() ? null : rate(random);
     TaxRate service = random.nextBoolean() ? null : rate(random);
-    return new AppliedRates(dishes, options, delivery, service, true, isFreeDelivery);
+    return new AppliedRates(dishes, options, parts, delivery, service, true, isFreeDelivery);
   }
 
   private static TaxRate rate(Random random) {

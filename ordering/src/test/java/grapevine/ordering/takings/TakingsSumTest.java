@@ -11,7 +11,7 @@ class TakingsSumTest {
   private static Takings day(int dishes, Long serviceFeePence) {
     List<Takings.Dish> sold =
         IntStream.range(0, dishes)
-            .mapToObj(n -> new Takings.Dish("d" + n, "Dish " + n, null, 1, 100))
+            .mapToObj(n -> new Takings.Dish("d" + n, "Dish " + n, null, 1, 100, null))
             .toList();
     return new Takings(
         1, dishes * 100L + 50, 0, 0, serviceFeePence, 0, 0, 0, List.of(), sold, null, null);

@@ -37,6 +37,7 @@ public final class OrderApi {
         .bind("listOrders", this::list, "limit", "cursor")
         .bind("getOrder", calls.endpoint(this::order))
         .bind("removeOrderItems", calls.write(OrderItemRemovalApi::answer))
+        .bind("failIdCheck", calls.write(OrderItemRemovalApi::failIdCheck))
         .bind("getOrderBasket", this::basket)
         .bind("listRestaurantOrders", this::inbox, "status", "limit", "cursor");
     new OrderCommandApi(calls).addTo(router);

@@ -2,13 +2,17 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderFieldVisibility;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderResponse;
@@ -23,11 +27,14 @@ import java.util.stream.Collectors;
 
 /**
  * {@code POST /v1/orders/{id}/shorten}: lets the kitchen remove sold-out dishes from an accepted
- * order. An operator can also remove dishes from a completed order, to correct it.
+ * order. An operator can also remove dishes from a completed order, to correct it. {@code
+ * fail-id-check} removes what is for adults only when the order is handed over.
  */
 final class OrderItemRemovalApi {
   private static final Set<OrderStatus> FROM =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);
+  private static final Set<OrderStatus> AT_HAND_OVER =
+      EnumSet.of(OrderStatus.READY, OrderStatus.OUT_FOR_DELIVERY);
 
   /**
    * @param lines how many are left of each line that becomes shorter
@@ -90,6 +97,47 @@ final class OrderItemRemovalApi {
         .thenApply(
             durability ->
                 Reply.json(200, OrderResponse.changed(OrderFold.after(found, facts), durability)));
+  }
+
+  static CompletableFuture<Reply> failIdCheck(ApiCallContext call) {
+    NoFields body = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    return ReadRetry.ask(call, OrderApi.query(call), OrderItemRemovalApi::isBeforeHandOver)
+        .thenCompose(seen -> removeAdultsOnly(call, body, seen));
+  }
+
+  private static boolean isBeforeHandOver(OrderQuery.FoundOrder found) {
+    return !found.exactStatus().isFinal() && !AT_HAND_OVER.contains(found.exactStatus());
+  }
+
+  private static CompletableFuture<Reply> removeAdultsOnly(
+      ApiCallContext call, NoFields body, QueryResult<OrderQuery.FoundOrder> seen) {
+    OrderQuery.FoundOrder found = seen.answer();
+    Order order = found.order();
+    ActorRole by =
+        found.actors().contains(ActorRole.RESTAURANT) ? ActorRole.RESTAURANT : ActorRole.COURIER;
+    if (!found.actors().contains(by)) {
+      throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
+    }
+    if (!order.hasAdultsOnly()) {
+      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+    }
+    if (!AT_HAND_OVER.contains(found.exactStatus())) {
+      throw isBeforeHandOver(found)
+          ? OrderCommandApi.tooEarly(order, OrderStatus.READY)
+          : OrderCommandApi.refusal(ProblemCode.ILLEGAL_MOVE, order);
+    }
+    if (order.withoutAdultsOnly().subtotalPence() == 0) {
+      throw Problem.of(
+              ProblemCode.ILLEGAL_MOVE,
+              "Everything in this order is for adults only. Cancel the order, or report that it could not be delivered.")
+          .with("orderStatus", order.status())
+          .refused();
+    }
+    RemoveOrderItems facts = RemoveOrderItems.failedIdCheck(order.id(), by, call.nowMillis());
+    Order shown =
+        OrderFieldVisibility.of(call.viewer(), found.actors()).show(OrderFold.after(found, facts));
+    return OrderCommandApi.send(call, "fail-id-check", body, facts, null)
+        .thenApply(durability -> Reply.json(200, OrderResponse.changed(shown, durability)));
   }
 
   private static void requireLines(Body body, Order order) {

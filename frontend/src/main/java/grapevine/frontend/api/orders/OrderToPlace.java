@@ -70,6 +70,11 @@ record OrderToPlace(
     return DerivedIds.orderId(callId);
   }
 
+  /** On the telephone, the staff ask the caller themselves. */
+  boolean lacksAgeConfirmation(Quote quote) {
+    return request.ageConfirmed() == null && byTelephone == null && quote.hasAdultsOnly();
+  }
+
   Query<OrderQuery.PreparedOrder> toQuery(boolean thorough) {
     return new OrderQuery.PrepareOrder(
         orderId(), customerId, basket, atMillis, thorough, byTelephone);

@@ -19,6 +19,7 @@ import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,11 @@ import java.util.concurrent.CompletableFuture;
 public record PlaceOrderApi(
     ClusterEndpointWrapper calls, OpenDataQueries openData, QuoteCache quotes) {
   private static final String REPLAYED = "Idempotent-Replayed";
+  private static final QuoteIssue AGE_NOT_CONFIRMED =
+      new QuoteIssue(
+          Code.AGE_NOT_CONFIRMED,
+          "/ageConfirmed",
+          "some items are for adults only; confirm that you are 18 or over, or remove them");
 
   CompletableFuture<Reply> answer(ApiCallContext call) {
     OrderRequest request = call.body(OrderRequest.class);
@@ -94,6 +100,9 @@ public record PlaceOrderApi(
         isPriceAgreed(placement.request(), prepared.quote())
             || isCheaperByVoucher(placement.request(), prepared.quote());
     boolean isUsedUp = prepared.mustBeForced() && isOnlyUsedUp(prepared.quote()) && isAgreed;
+    if (placement.lacksAgeConfirmation(prepared.quote())) {
+      requireOrderable(placement.request(), prepared.quote().with(AGE_NOT_CONFIRMED));
+    }
     if (!isUsedUp) {
       requireOrderable(placement.request(), prepared.quote().payableBy(choices.possible()));
     }
@@ -107,10 +116,11 @@ public record PlaceOrderApi(
         : update(call, placement, prepared);
   }
 
-  /** Whether the order can have the price and the way of payment that its request names. */
+  /** Whether the order can be placed with the price, payment method and confirmation that its request has. */
   private boolean isAsAsked(OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
     PaymentMethod method = placement.request().paymentMethod();
     return isPriceAgreed(placement.request(), prepared.quote())
+        && !placement.lacksAgeConfirmation(prepared.quote())
         && (method == null || placement.choices(prepared, calls.isPlayground()).allows(method));
   }
 

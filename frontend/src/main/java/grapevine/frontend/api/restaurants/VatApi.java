@@ -95,7 +95,7 @@ record VatApi(ClusterEndpointWrapper calls) {
       List<Option> options = new ArrayList<>();
       for (Menu.Option group : kitchen.optionsOf(dish)) {
         for (Menu.Choice choice : group.choices()) {
-          if (choice.hasPrice()) {
+          if (choice.hasPrice() && choice.dish() == null) {
             options.add(
                 new Option(choice.id(), group.name(), choice.name(), rates.get(choice.id())));
           }

@@ -86,7 +86,7 @@ record VatRequest(
             dish.id(),
             kitchen.optionsOf(dish).stream()
                 .flatMap(option -> option.choices().stream())
-                .filter(Menu.Choice::hasPrice)
+                .filter(choice -> choice.hasPrice() && choice.dish() == null)
                 .map(Menu.Choice::id)
                 .collect(Collectors.toSet()));
       }

@@ -1,0 +1,145 @@
+package grapevine.ordering.restaurants;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Reads meal deals: dishes whose choices stand for other dishes of the menu. A deal stores only
+ * references, so it always has the stock, allergens and prices that those dishes have now.
+ */
+public final class MealDeals {
+  private MealDeals() {}
+
+  /**
+   * The dish that a choice stands for.
+   *
+   * @param variant the named variant, or nothing; as a list, because it is the dish's choices
+   */
+  public record Part(Menu.Entry entry, List<Menu.Choice> variant) {
+    public Menu.Item item() {
+      return entry.item();
+    }
+
+    /** Null if the part can be had at this time. */
+    public Menu.SoldOut soldOutAt(long atMillis) {
+      Menu.Item now = item().at(atMillis);
+      if (!now.inStock()) {
+        return new Menu.SoldOut(now.backAt());
+      }
+      return Variants.chosen(now, variant).map(Menu.Choice::soldOut).orElse(null);
+    }
+
+    public List<String> diet() {
+      return DietaryInfo.diet(item(), variant);
+    }
+
+    public DietaryInfo.Allergens allergens() {
+      return DietaryInfo.allergens(item(), variant);
+    }
+  }
+
+  /** Whether the customer must choose at least one other dish with this one. */
+  public static boolean isDeal(List<Menu.Option> options) {
+    return options.stream().anyMatch(option -> option.min() > 0 && option.namesDishes());
+  }
+
+  /**
+   * Empty if the choice names no dish, or one that has left the menu, lost the variant or become a
+   * deal itself.
+   */
+  public static Optional<Part> partOf(Menu menu, Menu.Choice choice) {
+    Menu.DishReference named = choice.dish();
+    Optional<Menu.Entry> entry =
+        named == null
+            ? Optional.empty()
+            : menu.find(named.itemId()).filter(it -> !isDeal(it.item().options()));
+    if (entry.isEmpty() || named.variantId() == null) {
+      return entry.map(it -> new Part(it, List.of()));
+    }
+    return Variants.of(entry.get().item().options()).stream()
+        .filter(variant -> variant.id().equals(named.variantId()))
+        .findFirst()
+        .map(variant -> new Part(entry.get(), List.of(variant)));
+  }
+
+  /** The ids of the dishes in one portion: the dish itself, and one for each chosen part. */
+  public static List<String> dishesIn(Menu menu, String itemId, List<String> choiceIds) {
+    List<String> ids = new ArrayList<>(List.of(itemId));
+    for (Menu.Option option : menu.find(itemId).map(it -> it.item().options()).orElse(List.of())) {
+      for (Menu.Choice choice : option.choices()) {
+        if (choice.dish() != null) {
+          choiceIds.stream().filter(choice.id()::equals).forEach(any -> ids.add(choice.dish().itemId()));
+        }
+      }
+    }
+    return ids;
+  }
+
+  /** The menu as customers see it, with each deal as in {@link #resolved}. */
+  static Menu shown(Menu menu, long atMillis) {
+    return menu.map(
+        (category, item) -> {
+          Menu.Item deal = resolved(menu, item, atMillis);
+          return deal == item ? item : withAllergensOfParts(menu, deal);
+        });
+  }
+
+  /**
+   * The dish with the diets, allergens and sold-out state of the dishes that its choices name.
+   * Choices without a {@link #partOf part} are left out, and a deal with too few choices is sold
+   * out. Any other dish stays the same object.
+   */
+  public static Menu.Item resolved(Menu menu, Menu.Item item, long atMillis) {
+    if (item.options().stream().noneMatch(Menu.Option::namesDishes)) {
+      return item;
+    }
+    List<Menu.Option> options = new ArrayList<>();
+    for (Menu.Option option : item.options()) {
+      List<Menu.Choice> choices = new ArrayList<>();
+      for (Menu.Choice choice : option.choices()) {
+        if (choice.dish() == null) {
+          choices.add(choice);
+        } else {
+          partOf(menu, choice).ifPresent(part -> choices.add(like(part, choice, atMillis)));
+        }
+      }
+      options.add(option.withChoices(choices));
+    }
+    return item.with(options, item.allergens(), item.someVariantsContain()).at(atMillis);
+  }
+
+  private static Menu.Choice like(Part part, Menu.Choice choice, long atMillis) {
+    DietaryInfo.Allergens allergens = part.allergens();
+    return choice
+        .withClaims(part.diet(), allergens.notStatedFor().isEmpty() ? allergens.contains() : null)
+        .withSoldOut(choice.soldOut() != null ? choice.soldOut() : part.soldOutAt(atMillis));
+  }
+
+  /** A deal contains what all choices of a required option contain, and may contain the rest. */
+  private static Menu.Item withAllergensOfParts(Menu menu, Menu.Item deal) {
+    Set<String> always = new TreeSet<>(deal.allergens());
+    Set<String> sometimes = new TreeSet<>(deal.someVariantsContain());
+    for (Menu.Option option : deal.options()) {
+      if (option.min() > 0 && option.namesDishes()) {
+        List<List<String>> known =
+            option.choices().stream()
+                .map(
+                    choice ->
+                        partOf(menu, choice)
+                            .map(part -> part.allergens().contains())
+                            .orElse(Objects.requireNonNullElse(choice.allergens(), List.of())))
+                .toList();
+        known.forEach(sometimes::addAll);
+        known.get(0).stream()
+            .filter(allergen -> known.stream().allMatch(each -> each.contains(allergen)))
+            .forEach(always::add);
+      }
+    }
+    sometimes.removeAll(always);
+    return deal.with(deal.options(), List.copyOf(always), List.copyOf(sometimes));
+  }
+}

@@ -2277,7 +2277,7 @@ paths:
       summary: Enter a telephone order, which is accepted immediately (owner, managers, cooks, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: >-
-        Opening hours, a pause and the minimum order do not apply to telephone orders. `deliverTo` is required, even for collection. A telephone order
+        Opening hours, a pause, the minimum order and `ageConfirmed` do not apply to telephone orders. `deliverTo` is required, even for collection. A telephone order
         counts in the restaurant's takings.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -6759,13 +6759,15 @@ components:
       maxProperties: 100
       additionalProperties: {$ref: '#/components/schemas/DishPence'}
     DishReference:
-      description: The dish of the menu that a choice of a meal deal stands for
+      description: >-
+        The dish of the menu that a choice of a meal deal stands for. It cannot be a deal itself. The choice has that dish's stock, hours, services,
+        allergens, diets, age limit and VAT rate, and a basket can repeat it. Customers do not see the choice while the dish is off the menu
       type: object
       additionalProperties: false
       required: [itemId]
       properties:
         itemId: {$ref: '#/components/schemas/Id'}
-        variantId: {type: [string, 'null'], maxLength: 100, description: The id of one of that dish's variants}
+        variantId: {type: [string, 'null'], maxLength: 100, description: The id of one of that dish's variants. Required if it has any}
     SoldOut:
       description: Present while a choice is sold out
       type: object

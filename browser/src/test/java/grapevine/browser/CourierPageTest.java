@@ -3,7 +3,9 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.Money;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -119,6 +121,48 @@ class CourierPageTest {
       browser.awaitGone(Workers.card(order));
       assertThat(Workers.seen(home, order, customer).path("events").findValuesAsText("status"))
           .endsWith("READY", "OUT_FOR_DELIVERY", "COMPLETED");
+    }
+  }
+
+  @Test
+  void without_proof_of_age_the_card_says_what_to_keep_and_collect_also_offline() {
+    Workers.account(home, "Ida", "COURIER");
+    String beer =
+        Customer.post(
+                home + "/v1/restaurants/" + Customer.RESTAURANT + "/menu/items",
+                "{\"category\":\"Beer\",\"name\":\"Lager\",\"pricePence\":400,\"rules\":{\"adultsOnly\":true}}",
+                owner)
+            .path("id")
+            .asText();
+    String basket =
+        """
+        {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","ageConfirmed":true,
+        "lines":[{"itemId":"%s","quantity":2},{"itemId":"%s","quantity":9}],
+        "deliverTo":{"name":"Ada King","line1":"1 North Road","phone":"0191 496 0000"}}\
+        """
+            .formatted(Customer.RESTAURANT, Customer.POSTCODE, beer, Workers.dish(home).path("id").asText());
+    JsonNode placed = Customer.post(home + "/v1/orders", basket, customer);
+    String order = placed.path("id").asText();
+    long rest = placed.path("totalPence").asLong() - 800;
+    List.of("accept", "prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
+    try (Browser browser = Browser.open(Browser.PHONE)) {
+      Workers.logIn(browser, home + "/courier", "Ida");
+      browser.click("#free " + Workers.press(order, "claim"));
+      browser.click(Workers.press(order, "pick-up"));
+      browser.awaitText(Workers.card(order), "On its way");
+      browser.awaitText(Workers.card(order) + " .notice", "2 \u00d7 Lager");
+      browser.offline(true);
+      browser.click(Workers.press(order, "no-id-" + order));
+      browser.picture("check-id");
+      browser.click(Workers.press(order, "fail-id-check"));
+      browser.awaitText(Workers.card(order) + " .due", "Collect " + Money.pounds(rest));
+      browser.offline(false);
+      browser.awaitGone(Workers.card(order) + " .open:not(:empty)");
+      browser.awaitText(Workers.card(order), "Do not hand over");
+      browser.picture("no-id");
+      browser.click(Workers.press(order, "deliver"));
+      browser.awaitText("#said", "Delivered");
+      assertThat(Workers.seen(home, order, customer).path("toCollectPence").asLong()).isEqualTo(rest);
     }
   }
 

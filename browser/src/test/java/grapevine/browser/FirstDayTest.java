@@ -146,7 +146,7 @@ class FirstDayTest {
     driver.awaitText("#mine", "On its way");
     assertThat(driver.text("#mine"))
         .contains(
-            "1 North Road, LS7 3PD", "Delivery instructions: Gate code 4711", "To pay: \u00a310.00")
+            "1 North Road, LS7 3PD", "Delivery instructions: Gate code 4711", "Collect \u00a310.00")
         .doesNotContain("Extra gravy");
     driver.picture("owners-driver");
     driver.click(Workers.press(order, "deliver"));

@@ -2,6 +2,7 @@
 // existing data.
 
 import {hoursLine} from '../restaurants/hours-line.js';
+import {districtFees, saveTerms} from '../restaurants/kitchen-district-fees.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {fileReading} from '../restaurants/kitchen-menu-file.js';
 import {methodsField} from '../restaurants/kitchen-payments.js';
@@ -104,23 +105,25 @@ async function hours({id}, signal) {
   line.input.required = true;
   const fee = field('Delivery fee (£)', {id: 'fee', ...pounds()}, '0 for free delivery.');
   const minimum = field('Minimum order (£)', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
+  const byDistrict = districtFees(terms);
   const [first, ...others] = terms.bands;
   return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
-    id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum}),
-    read: () => ways.read() && {...ways.read(), line: line.input.value, feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)},
-    save: async ({methods, line: week, feePence, minimumOrderPence}) => {
+    id: 'hours', label: 'Continue', fields: () => ({'/hours': line, '/minimumOrderPence': minimum, ...byDistrict.fields()}),
+    read: () => ways.read() && {...ways.read(), line: line.input.value, feePence: penceOf(fee), minimumOrderPence: penceOf(minimum),
+      districts: byDistrict.read()},
+    save: async ({methods, line: week, feePence, minimumOrderPence, districts}) => {
       if (methods.length > 0) {
         await put(`${path}/payments`, {methods});
       }
       if (delivery) {
         await put(`${path}/drivers`, {drivers: 'OWN'});
-        await put(`${path}/terms`, {minimumOrderPence, bands: [{...first, feePence}, ...others], zones: terms.zones ?? []});
+        await saveTerms(path, {minimumOrderPence, bands: [{...first, feePence}, ...others], districts});
       }
       // The hours come last, because they show that this step is done.
       await put(`${path}/hours`, {hours: week});
       onward();
     },
-  }, line, delivery && [h('h2', {}, 'Delivery'), h('div', {class: 'pair'}, fee, minimum)], h('h2', {}, 'How customers pay'), ways)];
+  }, line, delivery && [h('h2', {}, 'Delivery'), h('div', {class: 'pair'}, fee, minimum), byDistrict], h('h2', {}, 'How customers pay'), ways)];
 }
 
 function dishes({id}) {

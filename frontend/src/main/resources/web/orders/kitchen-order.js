@@ -11,6 +11,7 @@ import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
 import {cancelForm, commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withReason} from './cards.js';
 import {corrections, shortening} from './corrections.js';
+import {idCheck, idCheckForm} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark, printOrder} from './kitchen-print.js';
 
@@ -61,7 +62,7 @@ export function openOrder(first, minutes) {
     fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
     refunds?.show(order);
     delivery?.show(order);
-    const which = order.status + order.lines.map(line => line.quantity);
+    const which = order.status + order.lines.map(line => line.quantity) + JSON.stringify(order.checkId);
     if (status !== which) {
       status = which;
       fill(actions, role === 'operator' ? stopping(order, command) : commands(order, command, () => now, minutes));
@@ -95,6 +96,7 @@ function content(order) {
   return [
     order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, 'Possible allergy: read the note.'))),
     order.note && h('p', {class: 'typed'}, h('strong', {}, 'Note: ', h('bdi', {}, order.note))),
+    idCheck(order),
     linesOf(order),
     order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
     doorNoteOf(order),
@@ -127,7 +129,11 @@ function commands(order, command, latest, minutes) {
   switch (order.status) {
     case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];
     case 'PREPARING': return [answered(null, [press('Ready', 'ready'), later, short.open], cancel), short.form];
-    case 'READY': return answered(null, order.service === 'COLLECTION' && press('Collected', 'collect'), cancel);
+    case 'READY': {
+      const isAtCounter = order.service === 'COLLECTION';
+      const noId = isAtCounter && order.checkId ? idCheckForm(order, command) : null;
+      return [answered(null, isAtCounter && [press(noId ? 'ID checked, collected' : 'Collected', 'collect'), noId?.open], cancel), noId?.form];
+    }
     default: return null;
   }
 }

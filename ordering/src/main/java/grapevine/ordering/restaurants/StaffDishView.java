@@ -145,7 +145,7 @@ public record StaffDishView(
                 optionGroupIds.stream().map(groups::get).filter(Objects::nonNull))
             .toList();
     // Nobody can order a dish whose required choices are off the menu.
-    boolean hasChoices = shown.stream().allMatch(option -> option.choices().size() >= option.min());
+    boolean hasChoices = shown.stream().allMatch(option -> option.choices().size() >= option.min() || option.namesDishes());
     shown = Variants.map(shown, variant -> DietaryInfo.inFull(this, variant));
     List<Menu.Choice> variants = Variants.of(shown);
     long pence = Variants.lowest(variants, FulfilmentType.DELIVERY).orElse(pricePence);

@@ -102,7 +102,7 @@ public record DishRequest(
 
   /**
    * The same request with its heading as another dish of the menu spells it. Refuses option groups
-   * that the menu does not have.
+   * and dishes that the menu does not have.
    */
   DishRequest within(RestaurantConfiguration kitchen, String itemId) {
     for (int i = 0; optionGroupIds != null && i < optionGroupIds.size(); i++) {
@@ -110,6 +110,12 @@ public record DishRequest(
           kitchen.optionGroup(optionGroupIds.get(i)).isPresent(),
           "/optionGroupIds/" + i,
           "The menu has no option group with this id.");
+    }
+    List<Menu.Option> saved = kitchen.dish(itemId).map(StaffDishView::options).orElse(List.of());
+    for (int i = 0; options != null && i < options.size(); i++) {
+      if (options.get(i) != null) {
+        options.get(i).requireDishes("/options/" + i, kitchen, itemId, saved);
+      }
     }
     if (category == null) {
       return this;

@@ -65,7 +65,7 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
                         + " shared option groups. Delete one that you no longer use.");
               }
               return new RestaurantEdit.SetOptionGroup(
-                  kitchen.restaurantId(), id, body.group(id, Optional.empty()), call.nowMillis());
+                  kitchen.restaurantId(), id, body.group(id, kitchen), call.nowMillis());
             })
         .thenApply(kitchen -> Reply.json(201, group(kitchen, id)));
   }
@@ -80,7 +80,7 @@ record MenuPartApi(ClusterEndpointWrapper calls) {
                 new RestaurantEdit.SetOptionGroup(
                     kitchen.restaurantId(),
                     id,
-                    body.group(id, Optional.of(group(kitchen, id))),
+                    body.group(group(kitchen, id).id(), kitchen),
                     call.nowMillis()))
         .thenApply(kitchen -> Reply.json(200, group(kitchen, id)));
   }

@@ -5,8 +5,10 @@ import static grapevine.frontend.api.restaurants.RestaurantEditErrors.unless;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.OptionGroupIds;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.Slug;
 import grapevine.ordering.restaurants.Variants;
 import grapevine.ordering.text.FoldedText;
@@ -125,7 +127,9 @@ record OptionRequest(
    * A shared option group. A choice keeps its id if it has the id or the name of an existing one,
    * because baskets and the choice's sold-out switch refer to the id.
    */
-  Menu.Option group(String groupId, Optional<Menu.Option> now) {
+  Menu.Option group(String groupId, RestaurantConfiguration kitchen) {
+    Optional<Menu.Option> now = kitchen.optionGroup(groupId);
+    requireDishes("", kitchen, null, now.stream().toList());
     unless(
         !Boolean.TRUE.equals(variants),
         "/variants",
@@ -154,6 +158,36 @@ record OptionRequest(
     return parsed("", groupId, now, idOf);
   }
 
+  /**
+   * Refuses a choice that could never be ordered as the dish that it names. A reference that was
+   * saved before may stay, so that a change of that dish does not block edits of the deal.
+   *
+   * @param dealId null for a shared option group
+   */
+  void requireDishes(String pointer, RestaurantConfiguration kitchen, String dealId, List<Menu.Option> now) {
+    for (int i = 0; choices != null && i < choices.size(); i++) {
+      Menu.DishReference named = choices.get(i) == null ? null : choices.get(i).dish;
+      if (named == null
+          || now.stream().flatMap(old -> old.choices().stream()).anyMatch(old -> named.equals(old.dish()))) {
+        continue;
+      }
+      String at = pointer + "/choices/" + i + "/dish";
+      Optional<List<Menu.Option>> options = kitchen.dish(named.itemId()).map(kitchen::optionsOf);
+      unless(options.isPresent(), at, "The menu has no dish with this id.");
+      unless(
+          !named.itemId().equals(dealId) && !MealDeals.isDeal(options.get()),
+          at,
+          "A meal deal cannot contain a meal deal.");
+      List<Menu.Choice> all = Variants.of(options.get());
+      unless(
+          named.variantId() == null
+              ? all.isEmpty()
+              : all.stream().anyMatch(variant -> variant.id().equals(named.variantId())),
+          at,
+          all.isEmpty() ? "This dish has no variants." : "Choose one of this dish's variants.");
+    }
+  }
+
   private String checkedName(String pointer) {
     return DishRequest.text(pointer + "/name", name, Optional.empty());
   }
@@ -169,8 +203,10 @@ record OptionRequest(
     boolean isVariants = variants == null ? now.filter(Menu.Option::hasVariants).isPresent() : variants;
     int least = Objects.requireNonNullElse(min, isVariants ? 1 : 0);
     int most = Objects.requireNonNullElse(max, isVariants ? 1 : sent.size());
+    // A dish can be chosen more than once, as often as a basket line has room for.
+    boolean hasDishes = sent.stream().anyMatch(choice -> choice != null && choice.dish != null);
     unless(
-        least >= 0 && least <= most && most >= 1 && least <= sent.size(),
+        least >= 0 && least <= most && most >= 1 && least <= (hasDishes ? Bounds.CHOICES : sent.size()),
         pointer + "/min",
         "min must be from 0 to max, and at most the number of choices. max must be at least 1.");
     unless(

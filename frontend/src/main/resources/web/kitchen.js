@@ -1,6 +1,8 @@
 // The entry script of the kitchen page: login, choosing a restaurant, and the views that the account has permission to use.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
+import {offersView} from './offers/kitchen-offers.js';
+import {offerView} from './offers/offer-form.js';
 import {startAccepting} from './orders/kitchen-accept.js';
 import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
@@ -32,7 +34,6 @@ import {address, go, place, start} from './shared/router.js';
 import {shopView} from './shops/kitchen-shop.js';
 import {historyView} from './takings/history.js';
 import {moneyView} from './takings/money.js';
-import {vouchersView} from './vouchers/vouchers.js';
 import {webhooksView} from './webhooks/webhooks.js';
 
 const main = document.getElementById('main');
@@ -48,7 +49,9 @@ const VIEWS = new Map([
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['photos', {partOf: 'menu', needs: 'MANAGE', show: photosView}],
 
-  ['vouchers', {place: 'Offers', tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
+  ['offers', {place: 'Offers', tab: 'Offers', needs: 'MANAGE', show: offersView}],
+  ['offer', {partOf: 'offers', needs: 'MANAGE', show: offerView}],
+  ['vouchers', {partOf: 'offers', needs: 'MANAGE', show: offersView}],
 
   ['money', {place: 'Money', tab: 'Takings', needs: 'MANAGE', show: moneyView}],
   ['payments', {place: 'Money', tab: 'Payments', needs: 'MANAGE', show: withCases(paymentsView)}],

@@ -20,7 +20,7 @@ import {button, h, notice} from './shared/dom.js';
 import {clock} from './shared/format.js';
 import {runsOneRestaurant, showPlaces} from './shared/places.js';
 import {address, go, place, start} from './shared/router.js';
-import {vouchersPanel} from './vouchers/vouchers.js';
+import {vouchersView} from './vouchers/vouchers.js';
 import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
@@ -65,8 +65,6 @@ async function todayView({again, leaving}) {
     h('div', {class: 'columns'}, stuckOrders(leaving), settings.business !== 'ONE_RESTAURANT' && couriers(['WAITING'], leaving)),
   ];
 }
-
-const vouchersView = async ({leaving}) => [h('h1', {}, 'Vouchers'), await vouchersPanel('/v1/vouchers', leaving)];
 
 async function links() {
   const hasLinks = () => isOperator() && !SET_UP.includes(place().name);

@@ -67,11 +67,13 @@ class KitchenDayTest {
 
   @Test
   void a_caller_has_a_small_order_delivered_with_the_restaurants_voucher() {
-    open(Browser.DESK, "Ann", "vouchers");
-    browser.type("#voucher-code", "ring-1");
-    browser.type("#voucher-pounds", "1");
-    browser.type("#voucher-limit", "5");
-    browser.click("#save-voucher");
+    open(Browser.DESK, "Ann", "inbox");
+    Customer.post(
+        home + "/v1/restaurants/" + Customer.RESTAURANT + "/vouchers",
+        "{\"code\":\"ring-1\",\"discountPence\":100,\"limit\":5}",
+        owner);
+    cluster.awaitConvergence();
+    view("vouchers");
     browser.awaitText("[data-voucher=RING-1]", "Used 0 of 5");
 
     view("telephone");

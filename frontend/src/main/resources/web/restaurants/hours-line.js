@@ -5,11 +5,15 @@ import {field, fill, h} from '../shared/dom.js';
 
 const DAYS = {mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday'};
 const TYPING_MILLIS = 400;
+const OPENING_HINT = 'For example, “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” or “Mon-Fri 12-2, 5-10; Sat 12-11”. You are closed on any days you leave out.';
 
-/** A field as in dom.js. Its value can be sent as `hours`. */
-export function hoursLine(line = '') {
-  const element = field('Days and hours', {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'},
-    'For example, “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” or “Mon-Fri 12-2, 5-10; Sat 12-11”. You are closed on any days you leave out.');
+/**
+ * A field as in dom.js. Its value can be sent as `hours`.
+ *
+ * @param none what the preview says for a day without hours
+ */
+export function hoursLine(line = '', {hint = OPENING_HINT, none = 'closed'} = {}) {
+  const element = field('Days and hours', {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'}, hint);
   // The table is always there, so that the button below does not move under a finger.
   const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'}, table(null));
   let timer = null;
@@ -18,7 +22,7 @@ export function hoursLine(line = '') {
     const {hours, issue} = typed.trim() ? await ask('/v1/hours/reading', {line: typed}).catch(problem => ({issue: problem.message})) : {};
     if (typed === element.input.value) {
       element.say(issue);
-      fill(reading, table(hours));
+      fill(reading, table(hours, none));
     }
   };
   element.input.addEventListener('input', () => {
@@ -31,9 +35,9 @@ export function hoursLine(line = '') {
   return element;
 }
 
-const table = hours => h('table', {}, h('caption', {class: 'hint'}, 'Preview (UK time)'),
+const table = (hours, none) => h('table', {}, h('caption', {class: 'hint'}, 'Preview (UK time)'),
   h('tbody', {}, Object.entries(DAYS).map(([day, name]) =>
-    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours ? hours[day].map(spoken).join(', ') || 'closed' : '–')))));
+    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours ? hours[day].map(spoken).join(', ') || none : '–')))));
 
 function spoken([from, to]) {
   if (to === '00:00') {

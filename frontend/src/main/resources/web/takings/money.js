@@ -87,7 +87,7 @@ function sections({takings, entries, debts}, orders, {id, path, period, leaving,
     day ? [sideBySide(hours, vat), sideBySide(driversPanel(drivers, day), cashUpPanel(ledger, day))]
       : [sideBySide(ledger && !isEmpty && dayChart(period, ledger.days), hours), sideBySide(vat, driversPanel(drivers, null, ledger && 'To record a hand-in, open its day.'))],
     orders,
-    !isEmpty && sideBySide(ledger ? ledgerPanel(ledger, entries) : takings.money && receivedPanel(takings.money), completedPanel(takings), dishesPanel(takings)),
+    !isEmpty && sideBySide(ledger ? ledgerPanel(ledger, entries) : takings.money && receivedPanel(takings.money), completedPanel(takings), offersPanel(takings), dishesPanel(takings)),
     downloadsPanel(path, period, ledger, leaving),
     ledger && !isEmpty && [!day && daysPanel(id, ledger.days), entriesPanel(path, period, drivers, leaving)],
   ];
@@ -140,8 +140,16 @@ function completedPanel(sum) {
     h('tbody', {}, sum.services.map(each => tableRow(`${SERVICES[each.service]} (${each.orders})`, [each.totalPence])), tableRow('Total before refunds', [sum.totalPence], TOTAL)),
     group('parts', 'Breakdown', tableRow('serviceFeePence' in sum ? 'Dishes' : 'Dishes and service fees', [dishesPence]),
       tableRow('Delivery fees', [sum.deliveryFeePence]), Boolean(sum.serviceFeePence) && tableRow('Service fees', [sum.serviceFeePence]),
-      tableRow('Tips', [sum.tipPence]), tableRow('Vouchers', [-sum.discountPence]))),
+      tableRow('Tips', [sum.tipPence]), tableRow('Offers and vouchers', [-sum.discountPence]))),
   sum.lost > 0 && h('p', {class: 'hint'}, `${plural(sum.lost, 'other order')} expired, or ${sum.lost === 1 ? 'was' : 'were'} rejected, cancelled or not delivered.`));
+}
+
+function offersPanel({offers, discountPence}) {
+  // Orders from before feature level 7 do not say which voucher they used.
+  const unnamedPence = offers?.reduce((left, offer) => left - offer.discountPence, discountPence);
+  return offers && panel('What offers cost', h('table', {id: 'offer-costs'}, tableHead('Offer', 'Orders', 'Cost'), h('tbody', {},
+    offers.map(offer => tableRow(h('bdi', {}, offer.name), [String(offer.orders), offer.discountPence])),
+    unnamedPence > 0 && tableRow('Other discounts', ['', unnamedPence]), tableRow('Total', ['', discountPence], TOTAL))));
 }
 
 const dishesPanel = ({dishes}) => dishes.length > 0 && panel('Best sellers', h('table', {}, tableHead('Dish', 'Sold', 'Amount'),

@@ -1,4 +1,4 @@
-// Creates, lists and deactivates vouchers: one restaurant's, or all vouchers for an operator.
+// The office's page that creates, lists and deactivates vouchers. An owner sees the restaurant's vouchers among its offers.
 
 import {saving} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
@@ -10,21 +10,18 @@ import {paged} from '../shared/paged.js';
 const ALL = '/v1/vouchers';
 const USES_MAX = 1_000_000;
 
-export const vouchersView = async ({argument: id, leaving}) =>
-  [h('h1', {}, 'Vouchers'), await vouchersPanel(`/v1/restaurants/${encodeURIComponent(id)}/vouchers`, leaving)];
-
-export async function vouchersPanel(path, leaving) {
+export async function vouchersView({leaving}) {
   const list = h('div', {id: 'vouchers'});
   const show = async code => {
-    const page = cursor => get(withQuery(path, {code, cursor}), {signal: leaving});
-    fill(list, paged(await page(), page, voucher => row(voucher, path === ALL), code ? 'No voucher has this code.' : 'None yet.'));
+    const page = cursor => get(withQuery(ALL, {code, cursor}), {signal: leaving});
+    fill(list, paged(await page(), page, voucher => voucherRow(voucher, where(voucher.restaurantId)), code ? 'No voucher has this code.' : 'None yet.'));
   };
   const showAgain = code => show(code).catch(problem => fill(list, complaint(problem)));
   await show();
-  return [form(path, showAgain), h('h2', {}, 'Existing vouchers'), path === ALL && byCode(showAgain), list];
+  return [h('h1', {}, 'Vouchers'), form(showAgain), h('h2', {}, 'Existing vouchers'), byCode(showAgain), list];
 }
 
-function form(path, made) {
+function form(made) {
   const uses = {type: 'number', min: 1, max: USES_MAX, inputmode: 'numeric'};
   const code = field('Code', {id: 'voucher-code', required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
     '3 to 32 letters, digits and dashes, such as PIZZA-5.');
@@ -43,12 +40,12 @@ function form(path, made) {
         ...(each.input.value && {limitPerCustomer: Number(each.input.value)})};
     },
     save: async (wanted, key) => {
-      const voucher = await post(path, wanted, {key});
+      const voucher = await post(ALL, wanted, {key});
       element.reset();
       await made();
       return `Customers can use ${voucher.code} from now on.`;
     },
-  }, h('h2', {}, 'New voucher'), h('p', {class: 'hint'}, path === ALL ? 'Valid at all restaurants.' : 'Valid only at your restaurant.'),
+  }, h('h2', {}, 'New voucher'), h('p', {class: 'hint'}, 'Valid at all restaurants.'),
   h('div', {class: 'pair'}, code, amount, limit, each));
   return element;
 }
@@ -60,10 +57,10 @@ function byCode(show) {
     code, h('button', {type: 'submit'}, 'Find'));
 }
 
-function row(first, saysWhere) {
+/** @param more an element with what else the list says about the voucher */
+export function voucherRow(first, more) {
   const element = h('li', {class: 'panel editor', 'data-voucher': first.code, tabindex: -1});
   const said = h('div');
-  const place = saysWhere && where(first.restaurantId);
   const end = async () => {
     if (await confirmed(`Deactivate ${first.code}?`, 'New orders will not be able to use it, and the code cannot be reused. Existing orders keep their discount.', 'Deactivate', 'Keep active')) {
       await trying(said, async () => {
@@ -74,9 +71,9 @@ function row(first, saysWhere) {
   };
   const show = ({code, discountPence, used, limit, limitPerCustomer, ended}) => fill(element,
     h('div', {class: 'row'}, h('h3', {}, `${code}: ${money(discountPence)} off`),
-      ended ? h('span', {class: 'tag'}, 'Inactive') : button('Deactivate', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `Deactivate ${code}`})),
+      ended || used >= limit ? h('span', {class: 'tag'}, ended ? 'Inactive' : 'Used up') : h('span', {class: 'tag good'}, 'Running now')),
     h('p', {}, `Used ${used} of ${plural(limit, 'time')}`, limitPerCustomer && `, at most ${limitPerCustomer} per customer`, '.'),
-    place, !ended && said);
+    more, !ended && [said, h('p', {class: 'actions'}, button('Deactivate', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `Deactivate ${code}`}))]);
   return show(first);
 }
 

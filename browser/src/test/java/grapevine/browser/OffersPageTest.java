@@ -1,0 +1,161 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Tests offers on the owner's page, in the shop, on the receipt and in the takings. */
+class OffersPageTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private static final String MENU =
+      """
+      {"dishes":[{"section":"Coffee","name":"Flat white","pricePence":320},
+      {"section":"Coffee","name":"Espresso","pricePence":240},
+      {"section":"Lunch","name":"Toastie","pricePence":880},
+      {"section":"Lunch","name":"Soup <b>","pricePence":550},
+      {"section":"Cakes","name":"Scone","pricePence":290}]}""";
+
+  private static String api;
+  private static String[] owner;
+
+  private final String home = cluster.frontEnd(1);
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @BeforeAll
+  static void serve() {
+    String home = cluster.frontEnd(1);
+    Workers.owner(home, "Olga");
+    owner = Workers.session(home, "Olga");
+    api = home + "/v1/restaurants/" + Customer.RESTAURANT;
+    Customer.post(api + "/menu/import?replace=true", MENU, owner);
+  }
+
+  @BeforeEach
+  void deleteOffers() {
+    for (JsonNode offer : offers()) {
+      Customer.send("DELETE", api + "/offers/" + offer.path("id").asText(), "", owner);
+    }
+    cluster.awaitConvergence();
+  }
+
+  @Test
+  void an_owner_creates_edits_pauses_and_deletes_offers() {
+    Workers.logIn(browser, home + "/kitchen", "Olga");
+    browser.visit(home + "/kitchen#/offers/" + Customer.RESTAURANT);
+    browser.awaitText("#templates", "Create your first offer");
+    pictures("none");
+
+    // The name follows the figures.
+    browser.click("[data-template=collection]");
+    browser.type("#offer-percent", "15 %");
+    assertThat(browser.property("#offer-name", "value")).isEqualTo("15 % off collection over \u00a320");
+    assertThat(browser.isShown("#counting")).isFalse();
+    pictures("form");
+    save("15 % off all dishes. Collection only. Minimum spend \u00a320.00.");
+
+    browser.click("[data-template=tenth]");
+    browser.click("#save-offer");
+    browser.awaitText("#offer-dishes-wrong", "Choose at least one");
+    browser.click("#offer-dishes");
+    browser.click("[data-heading=Coffee]");
+    look("dishes");
+    browser.click("dialog .main");
+    browser.awaitText("#offer-terms", "The order must include Coffee.");
+    browser.awaitText("#counting", "most of the servers are up");
+    pictures("tenth");
+    save("Coffee: Every 10th free");
+
+    createOfferWithEveryCondition();
+    JsonNode created = offers().get(2);
+    browser.click("[data-do=edit]");
+    browser.find("#offer-name");
+    save("Scheduled");
+    assertThat(offers().get(2)).as("saved without a change").isEqualTo(created);
+
+    browser.click("[data-do=pause]");
+    browser.awaitText("#offers .tag", "Paused");
+    look("list");
+    browser.click("[data-do=pause]");
+    browser.awaitText("#offers .tag", "Scheduled");
+    assertThat(offers().get(2)).as("paused and resumed").isEqualTo(created);
+
+    browser.click("[data-do=delete]");
+    browser.click("dialog .main");
+    browser.awaitText("#offers", "is deleted");
+    assertThat(offers()).hasSize(2);
+    assertThat(browser.complaints()).singleElement().asString().contains("/offers", "400");
+  }
+
+  private void createOfferWithEveryCondition() {
+    browser.click("[data-template=code]");
+    browser.click("#offer-type [value=CHEAPEST_FREE]");
+    browser.type("#offer-count", "3");
+    browser.type("#offer-most", "5");
+    browser.click("#offer-orders [value=FIRST]");
+    browser.type("#offer-code", "x");
+    browser.click("#offer-shows");
+    browser.click("#with-dishes");
+    browser.click("#offer-needed");
+    browser.type("#dish-search", "soup");
+    assertThat(browser.count("dialog label.choice:not([hidden]) input[value]")).isOne();
+    browser.click("dialog label.choice:not([hidden]) input[value]");
+    browser.click("dialog .main");
+    browser.click("#with-hours");
+    browser.type("#hours-line", "mon-fri 12-2");
+    browser.click("#with-dates");
+    browser.run("document.getElementById('offer-firstDay').value = '2099-01-01'");
+    browser.click("#with-limits");
+    browser.type("#offer-limit", "50");
+    browser.type("#offer-each", "1");
+    browser.click("#offer-combines");
+    browser.type("#offer-name", "Lunch <i>club", Keys.ENTER);
+    browser.awaitText("#offer-code-wrong", "3 to 32");
+    browser.type("#offer-code", "club-3");
+    look("every-condition");
+    save("Lunch <i>club");
+    assertThat(browser.text("#offers li").replace("\u2060", ""))
+        .contains(
+            "Of every 3 dishes, the cheapest is free. Saves up to \u00a35.00 an order.",
+            "The order must include Soup <b>. First order only. Only Mon-Fri 12:00\u201314:00.",
+            "From 1 Jan 2099. Limited to 50 orders in all. Once per customer.",
+            "Enter the code CLUB-3 at the checkout. Can be combined with other offers.",
+            "Used 0 of 50 times.");
+  }
+
+  private void save(String listed) {
+    browser.click("#save-offer");
+    browser.find("#saved");
+    browser.awaitText("#offers li", listed);
+    cluster.awaitConvergence();
+  }
+
+  private static JsonNode offers() {
+    cluster.awaitConvergence();
+    return Customer.send("GET", api + "/offers", "", owner).path("items");
+  }
+
+  private void look(String view) {
+    Workers.look(browser, view);
+    pictures(view);
+  }
+
+  private void pictures(String view) {
+    browser.picture("offers-" + view + "-phone");
+    browser.resize(Browser.TABLET);
+    browser.picture("offers-" + view + "-tablet");
+    browser.resize(Browser.PHONE);
+  }
+}

@@ -1,0 +1,170 @@
+// The form for a new or an existing offer, with a preview of what customers will read.
+
+import {hoursLine} from '../restaurants/hours-line.js';
+import {saving} from '../restaurants/kitchen-form.js';
+import {penceOf, pounds} from '../shared/amounts.js';
+import {get, post, put} from '../shared/api.js';
+import {checkbox, field, h, notice, select, setText} from '../shared/dom.js';
+import {address, go} from '../shared/router.js';
+import {dishSelection} from './dish-selection.js';
+import {suggestedName, TEMPLATES} from './templates.js';
+import {offerTerms} from './terms.js';
+
+const USES_MAX = 1_000_000;
+const AMOUNTS = {minPence: 1, maxPence: 10_000_000};
+const REWARDS = [['PERCENT', 'A percentage off'], ['AMOUNT', 'An amount off'], ['FREE_DELIVERY', 'Free delivery'], ['FREE_DISH', 'A free dish'],
+  ['CHEAPEST_FREE', 'The cheapest of several free']];
+
+export const countsUses = ({firstOrder, everyNthOrder, limit, limitPerCustomer}) => Boolean(firstOrder || everyNthOrder || limit || limitPerCustomer);
+
+export async function offerView({argument: id, query, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const [offers, dishes] = await Promise.all(['offers', 'menu/items'].map(async part => (await get(`${path}/${part}`, {signal: leaving})).items));
+  const offerId = query.get('offer');
+  const offer = offerId ? offers.find(each => each.id === offerId) : (TEMPLATES.get(query.get('template')) ?? TEMPLATES.get('collection')).offer;
+  const save = async (wanted, key) => {
+    const saved = await (offerId ? put(`${path}/offers/${encodeURIComponent(offerId)}`, wanted) : post(`${path}/offers`, wanted, {key}));
+    leaving.aborted || go(address('offers', id, {saved: saved.id}), {replace: true});
+  };
+  return [h('p', {}, h('a', {href: address('offers', id)}, '← Offers')), h('h1', {}, offerId ? 'Edit offer' : 'New offer'),
+    offer ? form(offer, dishes, save) : notice('warn', h('p', {}, 'This offer has been deleted.'))];
+}
+
+const numberField = (label, id, value, min, max, {hint, required = true} = {}) =>
+  field(label, {id, type: 'number', inputmode: 'numeric', min, max, value, required}, hint);
+const amountField = (label, id, pence, hint) => field(label, {id, ...pounds(pence || undefined, AMOUNTS), required: !hint}, hint);
+
+/** A field that is not shown has no value. */
+const textOf = ({input}) => !input.disabled && input.value.trim() || undefined;
+const numberOf = each => Number.parseInt(textOf(each), 10) || undefined;
+const amountOf = each => textOf(each) && penceOf(each) || undefined;
+const dishesOf = each => each.input.disabled ? undefined : each.read();
+
+/** A hidden field is disabled too, or the browser would refuse the form over a field that nobody can see. */
+function showIf(isShown, element) {
+  element.hidden = !isShown;
+  element.querySelectorAll('input, select, button').forEach(input => (input.disabled = !isShown));
+}
+
+/** A box to tick, and the fields that it reveals. */
+function optional(label, id, isOn, ...content) {
+  const box = checkbox(label, {id, checked: isOn});
+  const body = h('div', {class: 'revealed'}, content);
+  return Object.assign(h('div', {}, box, body), {isOn: () => box.input.checked, update: () => showIf(box.input.checked, body)});
+}
+
+function rewardPart(reward, dishes) {
+  const type = select('Reward', REWARDS, reward.type, null, {id: 'offer-type'});
+  const percent = field('Percent off', {id: 'offer-percent', value: reward.percent, required: true, inputmode: 'numeric', autocomplete: 'off',
+    oninput: ({target}) => target.setCustomValidity(/^(100|[1-9]\d?) ?%?$/.test(target.value.trim()) ? '' : 'Enter a whole percentage from 1 to 100.')});
+  const amount = amountField('Amount off', 'offer-amount', reward.pence);
+  const count = numberField('Out of how many', 'offer-count', reward.count ?? 2, 2, 99, {hint: '3 means three for the price of two.'});
+  const scope = select('Applies to', [['', 'The whole menu'], ['SOME', 'Certain dishes']], reward.dishes ? 'SOME' : '', null, {id: 'offer-scope'});
+  const selection = dishSelection('Dishes in the offer', 'offer-dishes', dishes, reward.dishes);
+  const most = amountField('Maximum saving', 'offer-most', reward.maxPence, 'Per order. Leave blank for no limit.');
+  const is = (...types) => types.includes(type.input.value);
+  return {
+    element: [h('h2', {}, 'What customers get'), type, h('div', {class: 'pair'}, percent, amount, count, scope), selection, h('div', {class: 'pair'}, most)],
+    fields: {'/reward': type, '/reward/percent': percent, '/reward/pence': amount, '/reward/count': count, '/reward/maxPence': most, '/reward/dishes': selection},
+    selection,
+    update() {
+      showIf(is('PERCENT'), percent);
+      showIf(is('AMOUNT'), amount);
+      showIf(is('CHEAPEST_FREE'), count);
+      showIf(!is('FREE_DISH', 'FREE_DELIVERY'), scope);
+      showIf(is('FREE_DISH') || Boolean(textOf(scope)), selection);
+      showIf(!is('AMOUNT'), most);
+    },
+    read: () => ({type: type.input.value, percent: numberOf(percent), pence: amountOf(amount), count: numberOf(count), maxPence: amountOf(most), dishes: dishesOf(selection)}),
+  };
+}
+
+/** @param rewarded the field for the reward's dishes */
+function conditionsPart({code: firstCode, showsCode, hoursLine: line, reward, conditions, combines}, dishes, rewarded) {
+  const service = select('Service', [['', 'Delivery and collection'], ['COLLECTION', 'Collection only'], ['DELIVERY', 'Delivery only']], conditions.service ?? '', null, {id: 'offer-service'});
+  const minimum = amountField('Minimum spend', 'offer-minimum', conditions.minimumPence, 'On food. Leave blank for none.');
+  const orders = select('Which orders', [['', 'Every order'], ['FIRST', 'A customer’s first order'], ['NTH', 'Every nth order (stamp card)']],
+    conditions.firstOrder ? 'FIRST' : conditions.everyNthOrder ? 'NTH' : '', null, {id: 'offer-orders'});
+  const nth = numberField('Reward on order number', 'offer-nth', conditions.everyNthOrder ?? 10, 2, 50, {hint: 'Each completed order earns one stamp, however many dishes it has.'});
+  const isSame = JSON.stringify(conditions.dishes) === JSON.stringify(reward.dishes);
+  const same = checkbox('The same dishes as the reward', {id: 'offer-same', checked: Boolean(conditions.dishes) && isSame});
+  const needed = dishSelection('One of these dishes', 'offer-needed', dishes, conditions.dishes);
+  const code = field('Code', {id: 'offer-code', value: firstCode, required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
+    '3 to 32 letters, digits and dashes, such as PIZZA-5.');
+  const shows = checkbox('Show the code in the shop', {id: 'offer-shows', checked: showsCode});
+  const hours = hoursLine(line, {hint: 'For example, “Mon-Thu 5pm-10pm”. What counts is the time that the order is for.', none: 'no offer'});
+  hours.input.required = true;
+  const [firstDay, lastDay] = [['First day', 'firstDay'], ['Last day', 'lastDay']].map(([label, key]) => field(label, {id: `offer-${key}`, type: 'date', value: conditions[key]}));
+  const limit = numberField('Total uses', 'offer-limit', conditions.limit, 1, USES_MAX, {required: false});
+  const each = numberField('Uses per customer', 'offer-each', conditions.limitPerCustomer, 1, USES_MAX, {required: false});
+  const options = {
+    code: optional('Only with a code', 'with-code', firstCode !== undefined, code, shows),
+    dishes: optional('Only if the order includes certain dishes', 'with-dishes', Boolean(conditions.dishes), same, needed),
+    hours: optional('Only on certain days and hours', 'with-hours', Boolean(line), hours),
+    dates: optional('Only between two dates', 'with-dates', Boolean(conditions.firstDay || conditions.lastDay), h('div', {class: 'pair'}, firstDay, lastDay)),
+    limits: optional('Limit how often it is used', 'with-limits', Boolean(conditions.limit || conditions.limitPerCustomer), h('div', {class: 'pair'}, limit, each)),
+  };
+  const combining = checkbox('Combine with other offers', {id: 'offer-combines', checked: combines, 'aria-describedby': 'best-only'});
+  const isTicked = ({input}) => input.checked && !input.disabled;
+  return {
+    element: [h('h2', {}, 'When it applies'), h('div', {class: 'pair'}, service, minimum, orders, nth), Object.values(options), combining,
+      h('p', {class: 'hint', id: 'best-only'}, 'Of the offers that do not combine, an order gets the one that saves the most.')],
+    fields: {'/code': code, '/hours': hours, '/conditions/minimumPence': minimum, '/conditions/dishes': needed, '/conditions/firstDay': firstDay, '/conditions/lastDay': lastDay,
+      '/conditions/everyNthOrder': nth, '/conditions/limit': limit, '/conditions/limitPerCustomer': each},
+    selection: needed,
+    update() {
+      Object.values(options).forEach(option => option.update());
+      showIf(textOf(orders) === 'NTH', nth);
+      showIf(options.dishes.isOn() && !rewarded.hidden, same);
+      showIf(options.dishes.isOn() && !isTicked(same), needed);
+      // The browser then refuses these mistakes in its own words, at the field.
+      lastDay.input.min = firstDay.input.value;
+      each.input.max = numberOf(limit) ?? USES_MAX;
+    },
+    read: () => ({
+      code: textOf(code)?.toUpperCase(), showsCode: isTicked(shows), hours: textOf(hours), combines: isTicked(combining),
+      conditions: {minimumPence: amountOf(minimum), service: textOf(service), dishes: dishesOf(isTicked(same) ? rewarded : needed), firstDay: textOf(firstDay),
+        lastDay: textOf(lastDay), firstOrder: textOf(orders) === 'FIRST', everyNthOrder: numberOf(nth), limit: numberOf(limit), limitPerCustomer: numberOf(each)},
+    }),
+  };
+}
+
+function form(offer, dishes, save) {
+  const reward = rewardPart(offer.reward, dishes);
+  const conditions = conditionsPart(offer, dishes, reward.selection);
+  let isNamed = Boolean(offer.id) && offer.name !== suggestedName(offer, dishes);
+  const name = field('Name', {id: 'offer-name', value: offer.name, maxlength: 100, autocomplete: 'off', oninput: () => (isNamed = name.input.value !== '')},
+    'Customers read it in the shop, in the basket and on the receipt.');
+  const [title, terms] = [h('strong', {'data-icon': 'offer'}), h('p', {id: 'offer-terms'})];
+  const counting = notice('info', h('p', {id: 'counting'}, 'This offer counts its uses, so it works only while most of the servers are up. At other times, customers can still order without it.'));
+  const guests = h('p', {class: 'hint'}, 'Somebody who orders without an account counts as a new customer in each browser.');
+  const read = () => ({reward: reward.read(), ...conditions.read(), active: offer.active ?? true});
+  const unchosen = () => [reward, conditions].map(part => part.selection).find(each => !each.input.disabled && !each.read());
+  const update = event => {
+    reward.update();
+    conditions.update();
+    const now = read();
+    const isWhole = !unchosen() && (now.reward.type.startsWith('FREE_') || Boolean(now.reward.percent ?? now.reward.pence ?? now.reward.count));
+    if (!isNamed && event?.target !== name.input) {
+      name.input.value = isWhole ? suggestedName(now, dishes) : '';
+    }
+    setText(title, name.input.value || 'Your offer');
+    setText(terms, isWhole ? offerTerms({...now, hoursLine: now.hours}, dishes) : unchosen() ? 'Choose the dishes to see the offer.' : 'Fill in the reward to see the offer.');
+    counting.hidden = !countsUses(now.conditions);
+    guests.hidden = !countsUses({...now.conditions, limit: undefined});
+  };
+  const fields = {'/name': name, ...reward.fields, ...conditions.fields};
+  const element = saving({
+    id: 'offer', label: offer.id ? 'Save offer' : 'Create offer', fields: () => fields, save,
+    read: () => {
+      const missing = unchosen();
+      missing?.say('Choose at least one dish or heading.');
+      missing?.input.focus();
+      return missing ? null : {name: name.input.value.trim() || suggestedName(read(), dishes), ...read()};
+    },
+  }, h('div', {}, reward.element, conditions.element, h('h2', {}, 'What it is called'), name),
+  h('section', {class: 'offer-preview', 'aria-labelledby': 'previewed'}, h('h2', {id: 'previewed'}, 'What customers read'), h('div', {}, title, terms), counting, guests));
+  ['input', 'change'].forEach(type => element.addEventListener(type, update));
+  update();
+  return element;
+}

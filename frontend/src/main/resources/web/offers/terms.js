@@ -1,0 +1,54 @@
+// Describes an offer in sentences. The owner and the customer read the same ones.
+
+import {money, typed} from '../shared/format.js';
+import {hoursText} from '../shared/opening.js';
+
+const DAY = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
+const EITHER = new Intl.ListFormat('en-GB', {type: 'disjunction'});
+const ALL = new Intl.ListFormat('en-GB');
+
+const day = date => DAY.format(Date.parse(date));
+
+/** The headings and dishes of a selection. Dishes that have left the menu have no name. */
+export const namesOf = ({itemIds = [], headings = []} = {}, dishes) =>
+  [...headings, ...dishes.filter(dish => itemIds.includes(dish.id)).map(dish => dish.name)];
+
+function listed(selection, dishes, format) {
+  const names = namesOf(selection, dishes).map(typed);
+  return names.length > 0 ? format.format(names) : 'dishes that are not on the menu';
+}
+
+function rewardSentence({type, percent, pence, count, dishes: selection}, dishes) {
+  const all = selection && listed(selection, dishes, ALL);
+  const either = selection && listed(selection, dishes, EITHER);
+  switch (type) {
+    case 'PERCENT': return all ? `${percent} % off ${all}.` : `${percent} % off all dishes.`;
+    case 'AMOUNT': return all ? `${money(pence)} off ${all}.` : `${money(pence)} off the order.`;
+    case 'FREE_DISH': return `Add one portion of ${either} to the basket, and it is free.`;
+    case 'CHEAPEST_FREE': return all ? `Of every ${count} portions of ${all}, the cheapest is free.` : `Of every ${count} dishes, the cheapest is free.`;
+    default: return 'Delivery is free.';
+  }
+}
+
+const datesSentence = ({firstDay, lastDay}) => firstDay && lastDay ? `From ${day(firstDay)} to ${day(lastDay)}.`
+  : firstDay ? `From ${day(firstDay)}.` : lastDay && `Until ${day(lastDay)}.`;
+
+/** @param dishes the menu's dishes, each with an id and a name */
+export function offerTerms({code, reward, conditions, hoursLine, combines}, dishes) {
+  const {minimumPence, service, firstOrder, everyNthOrder, limit, limitPerCustomer} = conditions;
+  return [
+    rewardSentence(reward, dishes),
+    reward.maxPence && `Saves up to ${money(reward.maxPence)} an order.`,
+    service && (service === 'COLLECTION' ? 'Collection only.' : 'Delivery only.'),
+    minimumPence && `Minimum spend ${money(minimumPence)}.`,
+    conditions.dishes && `The order must include ${listed(conditions.dishes, dishes, EITHER)}.`,
+    firstOrder && 'First order only.',
+    everyNthOrder && (everyNthOrder === 2 ? 'Applies to every second order.' : `Applies once after every ${everyNthOrder - 1} completed orders.`),
+    hoursLine && `Only ${hoursText({line: hoursLine}).replaceAll('\n', '; ')}.`,
+    datesSentence(conditions),
+    limit && (limit === 1 ? 'Limited to one order in all.' : `Limited to ${limit} orders in all.`),
+    limitPerCustomer && (limitPerCustomer === 1 ? 'Once per customer.' : `Up to ${limitPerCustomer} times per customer.`),
+    code && `Enter the code ${code} at the checkout.`,
+    combines && 'Can be combined with other offers.',
+  ].filter(Boolean).join(' ');
+}

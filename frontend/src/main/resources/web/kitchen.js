@@ -141,7 +141,7 @@ function links() {
   const office = account()?.role === 'OPERATOR' ? [{place: 'Settings', tab: 'Site settings', href: `/office${address('settings')}`}] : [];
   showPlaces(isAt ? [...tabs, ...office] : []);
   document.getElementById('account-link').hidden = !account();
-  main.classList.toggle('whole', isAt && name === 'inbox');
+  document.body.classList.toggle('on-board', isAt && name === 'inbox');
   if (VIEWS.has(name) || !account()) {
     watch(isAt ? id : '');
   }
@@ -191,7 +191,8 @@ async function allHours(context) {
   const [[title, ...week], dates] = await Promise.all([hoursView(context), datesView(context)]);
   return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you set its opening hours. Then ',
     h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), ' and choose ',
-    h('a', {href: address('payments', context.argument)}, 'how customers pay'), '. ',
+    h('a', {href: address('payments', context.argument)}, 'how customers pay'), '. If you are VAT registered, ',
+    h('a', {href: address('vat', context.argument)}, 'enter your VAT number and rates'), '. ',
     h('a', {href: address('shop', context.argument)}, 'Your shop'), ' has the link to share with customers.')), week, dates];
 }
 

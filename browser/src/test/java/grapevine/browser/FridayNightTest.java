@@ -26,7 +26,7 @@ class FridayNightTest {
         .map(step => document.querySelector(`.ticket [data-do=${step}]:enabled`))
         .find(button => button);
       next?.click();
-      return document.querySelectorAll('[data-column=Ready] li').length;
+      return document.querySelectorAll('[data-column=Ready] > li').length;
       """;
 
   @TempDir Path folder;

@@ -83,13 +83,13 @@ class KitchenBoardTest {
                 + ".map(each => each.getBoundingClientRect().bottom))");
     assertThat(((Number) lowest).doubleValue()).isLessThan(SMALL_DESK.height);
     Workers.look(browser, "board");
-    browser.click("[data-column=New] li:nth-child(2) input");
-    browser.click("[data-column=New] li:nth-child(5) input");
+    browser.click("[data-column=New] > li:nth-child(2) input");
+    browser.click("[data-column=New] > li:nth-child(5) input");
     browser.awaitText("#accept-all", "Accept 2 selected");
     browser.click("#accept-all");
-    awaitCount("[data-column=Accepted] li", 2);
+    awaitCount("[data-column=Accepted] > li", 2);
     browser.click("#accept-all");
-    awaitCount("[data-column=Accepted] li", HARMLESS);
+    awaitCount("[data-column=Accepted] > li", HARMLESS);
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -101,7 +101,7 @@ class KitchenBoardTest {
     Workers.order(home, customer);
     browser.awaitText("#accept-all", "Accept 2 without allergy notes");
     browser.click("#accept-all");
-    awaitCount("[data-column=Accepted] li", 2);
+    awaitCount("[data-column=Accepted] > li", 2);
     assertThat(browser.isShown("[data-column=New] " + Workers.card(allergic))).isTrue();
   }
 
@@ -162,7 +162,7 @@ class KitchenBoardTest {
     browser.awaitText("#calling", "New order");
     assertThat(browser.run("return window.notes[0]").toString()).startsWith("New order: ");
     browser.click("#calling a");
-    browser.find("[data-column=New] li");
+    browser.find("[data-column=New] > li");
   }
 
   @Test

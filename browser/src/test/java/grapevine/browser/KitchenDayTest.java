@@ -124,7 +124,8 @@ class KitchenDayTest {
     assertThat(browser.isShown(".printout")).isFalse();
 
     view("inbox");
-    browser.awaitText(".ticket .what", Customer.CHOICES);
+    browser.awaitText(".ticket .what", Customer.CHOICES.replace(",", ""));
+    browser.awaitText(".ticket .left", "Due ");
     assertThat(browser.complaints()).isEmpty();
   }
 

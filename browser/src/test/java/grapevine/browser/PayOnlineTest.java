@@ -183,8 +183,7 @@ class PayOnlineTest {
     assertThat(print(order)).contains(apart).doesNotContain("0 \u00d7");
     worker.click(Workers.pressOpened(order, "close"));
     worker.awaitText(Workers.card(order), apart);
-    assertThat(worker.property(Workers.card(order) + " .what", "textContent"))
-        .containsOnlyOnce("\u00a0\u00d7\u00a0");
+    assertThat(worker.text(Workers.card(order) + " .what")).containsOnlyOnce("\u00d7");
     look(worker, "taken-off");
 
     String[] owner = Workers.session(home, "Olga");

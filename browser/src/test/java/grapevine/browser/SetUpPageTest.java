@@ -58,6 +58,8 @@ class SetUpPageTest {
     browser.click("#save-dish");
     browser.awaitText("h1", "Hyde <b>Pies is ready");
     readTheMenuFrom(files.resolve("menu.csv"), fromFile);
+    browser.awaitText("#main", "Are you VAT registered?");
+    assertThat(browser.property("#to-vat", "href")).contains("/kitchen#/vat/");
     look("ready");
     takeTheFirstOrder();
     seeNothingOfAMarketplace();

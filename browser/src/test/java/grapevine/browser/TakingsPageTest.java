@@ -12,13 +12,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
 /** An owner closes a day on the kitchen's Money view, refunds a dish and prints its credit note. */
 class TakingsPageTest {
-  private static final Dimension TABLET = new Dimension(1024, 768);
-
   /** Keeps the text of each file in {@code saved}, instead of downloading it. */
   private static final String KEEPS_FILES =
       """
@@ -41,7 +38,7 @@ class TakingsPageTest {
 
   private final String home = cluster.frontEnd(1);
   private final String restaurant = home + "/v1/restaurants/" + Customer.RESTAURANT;
-  @AutoClose private final Browser browser = Browser.open(TABLET);
+  @AutoClose private final Browser browser = Browser.open(Browser.TABLET);
 
   @Test
   void from_the_drivers_cash_to_the_accountants_file() {

@@ -3,8 +3,8 @@
 import {whoIsIn} from '../accounts/login.js';
 import {courierPush} from '../contacts/push.js';
 import {profileOf} from '../orders/basket-lines.js';
-import {cards, commander, contact, deliverTo, linesOf, liveLine, withReason} from '../orders/cards.js';
-import {ID_FAILED, afterFailedIdCheck, idCheck, idCheckForm} from '../orders/id-check.js';
+import {cards, commander, completion, contact, deliverTo, linesOf, liveLine, stepOf, withReason} from '../orders/cards.js';
+import {ID_FAILED, afterFailedIdCheck, idCheck} from '../orders/id-check.js';
 import {collectMark} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';
@@ -204,7 +204,7 @@ function ownCard(first) {
     fill(summary, dishes(now));
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be sent as soon as you are back online.`);
-    const step = `${status} ${JSON.stringify(order.checkId)}`;
+    const step = stepOf({...order, status});
     if (shown !== step) {
       shown = step;
       // The address goes when the courier says that it is over, also without a connection.
@@ -244,9 +244,8 @@ function pickUpFrom(order) {
 function steps(order, doing) {
   if (order.status === 'OUT_FOR_DELIVERY') {
     const failed = withReason(`fail-${order.id}`, 'Could not deliver', 'What went wrong?', reason => doing('fail', {reason}));
-    const noId = order.checkId && idCheckForm(order, doing);
-    return [h('p', {class: 'actions'}, button(noId ? 'ID checked, delivered' : 'Delivered', () => doing('deliver'), {class: 'main', 'data-do': 'deliver'}),
-      noId?.open, failed.open), noId?.form, failed.form];
+    const done = completion(order, doing);
+    return [h('p', {class: 'actions'}, done.buttons, failed.open), done.form, failed.form];
   }
   return ['ACCEPTED', 'PREPARING', 'READY'].includes(order.status) && h('p', {class: 'actions'},
     order.status === 'READY' && button('Picked up', () => doing('pick-up'), {class: 'main', 'data-do': 'pick-up'}),

@@ -137,11 +137,13 @@ function dishes({id}) {
 export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Import menu'), stepLine(dishes), fileReading(id, goOn(), leaving)];
 
 async function firstOrder({id}, signal) {
-  const [shown, {postcode}] = await Promise.all([get(pathOf(id), {signal}), get(`${pathOf(id)}/profile`, {signal})]);
+  const [shown, {postcode}, vat] = await Promise.all(['', '/profile', '/vat'].map(part => get(pathOf(id) + part, {signal})));
   const inKitchen = (view, label) => h('a', {href: `/kitchen${address(view, id)}`, target: '_blank', id: `to-${view}`}, label);
   return [h('h1', {}, `${typed(shown.name)} is ready`),
     !shown.openNow && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
-    h('div', {class: 'panel editor'}, h('p', {}, 'Place a first order. Each link opens a new tab.'), h('ol', {},
+    !vat.number && h('div', {class: 'panel editor'}, h('h2', {}, 'Are you VAT registered?'),
+      h('p', {}, 'If you are, ', inKitchen('vat', 'enter your VAT number and rates'), ' before you take orders. Orders placed before that get no VAT receipt.')),
+    h('div', {class: 'panel editor'}, h('h2', {}, 'Try it out'), h('p', {}, 'Place a first order. Each link opens a new tab.'), h('ol', {},
       h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It sounds an alert for every order.'),
       h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '.'),
       h('li', {}, 'In the kitchen, accept the order and cook it. Then assign a driver or deliver it yourself.')),

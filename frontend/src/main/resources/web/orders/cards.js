@@ -1,14 +1,17 @@
 // Order cards for kitchens and couriers. Cards are updated in place, so that text being typed into one is not lost.
 
+import {toCollect} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, facts} from '../shared/dish-facts.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
-import {addressLines, clock, dishName, ERASED, typed, when} from '../shared/format.js';
+import {addressLines, clock, dishName, ERASED, money, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
+import {idCheckForm} from './id-check.js';
 
+const MINUTE_MILLIS = 60_000;
 /** Longer than cooking and delivering usually take. */
-const EARLY_MILLIS = 90 * 60_000;
+const EARLY_MILLIS = 90 * MINUTE_MILLIS;
 
 /**
  * @param make (order) => {element, show(order)}
@@ -127,10 +130,13 @@ export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (
 /** The lines of which something is still to be cooked and packed. */
 export const linesLeft = order => order.lines.filter(line => line.quantity > 0);
 
+/** The dishes that a line needs, as {itemId, name}. A meal deal needs its parts too. */
+export const dishesIn = line => [line, ...line.parts ?? []];
+
 /** Names the other lines apart from those, so that nobody packs them. Null if there are none. */
 export function takenOff(order) {
-  const gone = order.lines.filter(line => line.quantity === 0);
-  return gone.length > 0 ? `Removed, do not pack: ${gone.map(withChoices).join(', ')}` : null;
+  const gone = order.lines.flatMap(line => line.quantity === 0 ? [withChoices(line)] : (line.parts ?? []).filter(part => part.removed).map(part => typed(part.choice)));
+  return gone.length > 0 ? `Removed, do not pack: ${[...new Set(gone)].join(', ')}` : null;
 }
 
 /** The newest event with the order's status. */
@@ -171,23 +177,68 @@ export function courierOf(order) {
   return isInHouse(order) ? `${name ?? 'Your driver'} is delivering` : `${name ?? 'A courier'} is picking up`;
 }
 
-/** When the food is promised, as long as that is still to come. */
-export const dueAt = order => ['ACCEPTED', 'PREPARING'].includes(order.status) ? order.readyAt : null;
+/** When the food has to be ready, as long as that is still to come. Without a promise, it follows from what the customer was told. */
+export function dueAt({status, readyAt, arrival}) {
+  if (!['ACCEPTED', 'PREPARING'].includes(status)) {
+    return null;
+  }
+  return readyAt ?? (arrival ? new Date(Date.parse(arrival.from) - arrival.travelMinutes * MINUTE_MILLIS).toISOString() : null);
+}
 
-export const linesOf = order => [h('ul', {}, linesLeft(order).map(line => h('li', {}, `${line.quantity} × ${dishName(line)}`,
-  line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.map(typed).join(', ')}`),
-  line.ordered > line.quantity && h('span', {class: 'soft small'}, ` (was ${line.ordered})`), line.note && h('p', {class: 'typed'}, h('strong', {}, line.note)),
-  h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated'))))),
-takenOff(order) && h('p', {}, h('strong', {}, takenOff(order)))];
+/** A line for each dish, with its choices, note and allergens below it. The same list serves screens and paper. */
+export const linesOf = order => [h('ul', {class: 'order-lines'}, linesLeft(order).map(dishLine)),
+  takenOff(order) && h('p', {class: 'taken-off'}, h('strong', {}, takenOff(order)))];
+
+const dishLine = line => h('li', {},
+  h('p', {class: 'dish-name'}, h('span', {class: line.quantity > 1 ? 'count several' : 'count'}, `${line.quantity} ×`), ' ', h('span', {}, dishName(line),
+    line.adultsOnly && !line.parts?.some(part => part.adultsOnly) && adultsMark(),
+    line.ordered > line.quantity && h('span', {class: 'was'}, ` (was ${line.ordered})`))),
+  line.choices.length > 0 && h('ul', {class: 'plain choices'}, [...new Set(line.choices)].map(choice => choiceLine(line, choice))),
+  line.note && h('p', {class: 'typed note'}, line.note),
+  allergensLine(line));
+
+const adultsMark = () => [' ', h('span', {class: 'adults'}, '18+')];
+
+/** A meal deal can have one dish several times, and its choice need not name the dish. */
+function choiceLine({choices, variant, parts = []}, choice) {
+  const part = parts.find(each => each.choice === choice);
+  const count = choices.filter(each => each === choice).length;
+  const name = part && !choice.includes(part.name) ? `${typed(part.name)} (${typed(choice)})` : typed(choice);
+  return h('li', {class: (Boolean(part) || choice === variant) && 'key-choice'}, part || count > 1 ? `${count} × ${name}` : name, part?.adultsOnly && adultsMark());
+}
+
+/** A line that names no allergen is `blank-facts`, which cards and tickets show only if the customer has mentioned an allergy. */
+function allergensLine({diet, allergens, knownAllergens: known}) {
+  const text = known ? `Contains ${known.contains.join(', ')}. Allergens not stated for ${known.notStatedFor.map(typed).join(', ')}.` : null;
+  return h('p', {class: known || allergens?.length > 0 ? 'allergens' : 'allergens blank-facts'}, facts(diet, allergens, text ?? 'Allergens not stated'));
+}
+
+/** Asks before an order that is paid in cash is completed, because the takings count its money from then on. */
+const hasCash = order => order.payment?.method !== 'CASH' || toCollect(order) === 0
+  || confirmed(`Have you taken ${money(toCollect(order))} in cash?`, `Order ${order.number} will be recorded as paid.`, 'Yes, cash taken', 'Not yet');
+
+const LAST_STEPS = {DELIVERY: ['deliver', 'Delivered', 'ID checked, delivered'], COLLECTION: ['collect', 'Collected', 'ID checked, collected']};
+
+/** The last step, at the door or the counter: {buttons, form}. The form is for a customer without proof of age. */
+export function completion(order, command) {
+  const [name, plain, withId] = LAST_STEPS[order.service];
+  const noId = order.checkId && idCheckForm(order, command);
+  const done = button(noId ? withId : plain, async () => await hasCash(order) && command(name), {class: 'main', 'data-do': name});
+  return {buttons: [done, noId?.open], form: noId?.form};
+}
+
+/** Changes whenever an order's buttons have to be made anew. */
+export const stepOf = order => JSON.stringify([order.status, order.checkId, toCollect(order)]);
 
 // A stream also waits when a busy server has refused it, so the words name no cause.
-const STATES = {connecting: 'Connecting…', live: 'Live: this page updates automatically.', waiting: 'Updates paused. Reconnecting…'};
+const STATES = {connecting: 'Connecting…', live: 'Live', waiting: 'Updates paused. Reconnecting…'};
 
 /** A line that shows whether the stream is connected. It is empty in any other state. */
 export function liveLine() {
   const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, STATES.connecting);
   line.say = state => {
     setText(line, STATES[state] ?? '');
+    line.dataset.state = state;
   };
   return line;
 }

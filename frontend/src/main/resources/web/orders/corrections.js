@@ -1,9 +1,10 @@
 // The forms that remove items from an order, and that let an operator correct a completed order.
 
 import {isPaidOnline, refundedPence} from '../payments/due.js';
-import {button, collapsible, field, h, submitted} from '../shared/dom.js';
-import {money} from '../shared/format.js';
-import {cancelForm, withChoices} from './cards.js';
+import {put} from '../shared/api.js';
+import {button, checkbox, collapsible, field, fill, h, submitted, trying, unlessBusy} from '../shared/dom.js';
+import {dishName, money} from '../shared/format.js';
+import {cancelForm, dishesIn, withChoices} from './cards.js';
 
 /**
  * Takes dishes off: of an accepted order because they have run out, of a completed one because they were not in the bag.
@@ -14,19 +15,42 @@ export function shortening(order, command) {
   const isDone = order.status === 'COMPLETED';
   const left = order.lines.map((line, index) => field(withChoices(line),
     {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
-  const why = field('Message to the customer', {id: `short-${order.id}-why`, required: true});
+  const why = field(isDone ? 'Message to the customer' : 'Message to the customer (optional)', {id: `short-${order.id}-why`, required: isDone});
   const changed = () => order.lines.flatMap(({quantity}, line) =>
     Number(left[line].input.value) < quantity ? [{line, quantity: Number(left[line].input.value)}] : []);
-  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => {
-    if (changed().length) {
-      command('shorten', {lines: changed(), reason: why.input.value.trim()});
-    } else {
+  const soldOut = soldOutOffer(order);
+  const submit = async () => {
+    if (changed().length === 0) {
       left[0].input.focus();
+    } else if (await soldOut.save()) {
+      await command('shorten', {lines: changed(), reason: why.input.value.trim() || undefined});
     }
-  })}, h('p', {}, isDone ? `How many of each did the customer get? ${refundAdvice(order)}` : 'How many of each can you still make? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
+  };
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, submit)), oninput: () => isDone || soldOut.offer(changed())},
+    h('p', {}, isDone ? `How many of each did the customer get? ${refundAdvice(order)}` : 'How many of each can you still make? The customer can cancel afterwards.'),
+    h('div', {class: 'pair'}, left), soldOut, why,
   h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Remove items'), button('Back', () => turn(false), {class: 'quiet'})));
   const {open, turn} = collapsible(isDone ? 'Remove missing items' : 'Item unavailable', 'shorten', form, left[0].input);
   return {open, form};
+}
+
+/**
+ * A box to tick for each dish that is taken off. No box is ticked for the cook, because only one size or extra may have run out.
+ * It has offer(changes) and save(), which returns whether the ticked dishes are sold out now.
+ */
+function soldOutOffer({restaurantId, lines}) {
+  const boxes = new Map(lines.flatMap(dishesIn).map(dish =>
+    [dish.itemId, Object.assign(checkbox(`Mark ${dishName(dish)} as sold out until tomorrow`, {'data-sold-out': dish.itemId}), {hidden: true})]));
+  const said = h('div');
+  const switchOff = ([id]) =>
+    put(`/v1/restaurants/${encodeURIComponent(restaurantId)}/menu/items/${encodeURIComponent(id)}/availability`, {inStock: false, until: 'TOMORROW'});
+  return Object.assign(h('div', {}, [...boxes.values()], said), {
+    offer: changes => boxes.forEach((box, id) => (box.hidden = !changes.some(({line}) => dishesIn(lines[line]).some(dish => dish.itemId === id)))),
+    async save() {
+      await trying(fill(said), () => Promise.all([...boxes].filter(([, box]) => !box.hidden && box.input.checked).map(switchOff)));
+      return !said.hasChildNodes();
+    },
+  });
 }
 
 const refundAdvice = order => [

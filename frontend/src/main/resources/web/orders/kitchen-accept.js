@@ -19,10 +19,10 @@ const change = to => write('accept', {...settings(), ...to});
 export const promised = order => promise(order, settings().minutes);
 
 /**
- * The line above the new orders.
+ * The board's settings for accepting, and the button that accepts several orders.
  *
  * @param tickets () => the tickets of all new orders
- * @return {element, count()}: count is called when an order comes, goes or is chosen
+ * @return {element, acceptAll, count()}: count is called when an order comes, goes or is chosen
  */
 export function acceptBar(tickets) {
   const ready = select('Ready in', MINUTES.map(each => [String(each), plural(each, 'minute')]), String(settings().minutes),
@@ -40,7 +40,8 @@ export function acceptBar(tickets) {
       acceptWaiting();
     }});
   return {
-    element: h('div', {class: 'accepting'}, ready, accept, h('span', {class: 'auto'}, auto, most)),
+    element: h('div', {class: 'accepting'}, ready, h('span', {class: 'auto'}, auto, most)),
+    acceptAll: accept,
     count() {
       const all = tickets().length;
       const rest = harmless().length;

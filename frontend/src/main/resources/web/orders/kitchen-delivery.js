@@ -5,7 +5,7 @@ import {answerOf, button, complaint, confirmed, fill, h} from '../shared/dom.js'
 import {typed} from '../shared/format.js';
 import {may} from '../shared/rights.js';
 import {address, progress} from '../shared/router.js';
-import {deliverTo, isInHouse, withReason} from './cards.js';
+import {completion, deliverTo, isInHouse, stepOf, withReason} from './cards.js';
 
 const IN_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
 
@@ -19,7 +19,7 @@ export function deliverySteps(command, isOpened) {
   const element = h('div', {class: 'delivering'});
   let shown = '';
   element.show = order => {
-    const which = JSON.stringify([order.status, order.courier, isInHouse(order), order.doorNote]);
+    const which = JSON.stringify([stepOf(order), order.courier, isInHouse(order), order.doorNote]);
     if (shown !== which) {
       shown = which;
       fill(element, order.service === 'DELIVERY' && steps(order, command, isOpened));
@@ -37,7 +37,8 @@ function steps(order, command, isOpened) {
   const way = !isOpened && order.courier === account()?.id && (isOut || order.status === 'READY') && deliverTo(order);
   if (isOut) {
     const failed = withReason(`fail-${isOpened ? 'opened-' : ''}${order.id}`, 'Could not deliver', 'What went wrong?', reason => command('fail', {reason}));
-    return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [main('Delivered', 'deliver'), failed.open], isOpened && hand), isOurs && failed.form];
+    const done = completion(order, command);
+    return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [done.buttons, failed.open], isOpened && hand), isOurs && [done.form, failed.form]];
   }
   const takeOut = async () => await command('hand-over') && command('pick-up');
   return IN_KITCHEN.includes(order.status) && [way, h('p', {class: 'actions'},

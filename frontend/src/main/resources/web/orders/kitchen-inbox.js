@@ -1,10 +1,10 @@
-// The kitchen's order board: new orders at the top, and orders in progress below them.
+// The kitchen's order board: new orders, those in the kitchen and those that leave it, side by side.
 
 import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {get} from '../shared/api.js';
-import {every, fill, h, notice, setText} from '../shared/dom.js';
+import {every, fill, h, notice, setOrRemove, setText} from '../shared/dom.js';
 import {cooksAt} from '../shared/rights.js';
 import {address, failure, go} from '../shared/router.js';
 import {cards, liveLine} from './cards.js';
@@ -21,6 +21,8 @@ const COLUMNS = [
   ['Ready', ['READY']],
   ['On the way', ['OUT_FOR_DELIVERY']],
 ];
+/** With more new orders than this, they get small cards across the whole board, so that none is overlooked. */
+const ROOMY_MAX = 5;
 const SECOND_MILLIS = 1_000;
 const MINUTE_MILLIS = 60_000;
 
@@ -35,6 +37,10 @@ export async function inboxView({argument: id, leaving}) {
   let opened = null;
   const showOpened = order => order.id === opened?.id && opened.show(order);
   const lost = lostOrders(path, leaving, showOpened);
+  const [fresh, accepted, preparing, ready, out] = columns;
+  const lane = (name, ...own) => h('div', {class: `lane ${name}`}, own.map(each => each.section));
+  const lanes = h('div', {class: 'lanes'}, lane('fresh', fresh), lane('cooking', accepted, preparing), lane('leaving', ready, out));
+  const {isSoldOut, ask: askStock} = soldOutDishes(path, leaving, () => [...board.all(), ...later.all()].forEach(each => each.mark()));
   const open = order => {
     opened = openOrder(order, settings().minutes);
     opened.closed.then(() => {
@@ -42,12 +48,13 @@ export async function inboxView({argument: id, leaving}) {
       // Its ticket may have been printed again.
       board.card(order.id)?.mark();
       look(order.id);
+      askStock();
     });
   };
-  const board = cards(order => ticket(order, {open, promised, chosen: () => bar.count()}),
+  const board = cards(order => ticket(order, {open, promised, isSoldOut, chosen: () => bar.count()}),
     order => columns.find(each => each.statuses.includes(order.status))?.list ?? null);
   const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
-  const later = laterOrders(order => ticket(order, {open, promised, chosen: () => {}}));
+  const later = laterOrders(order => ticket(order, {open, promised, isSoldOut, chosen: () => {}}));
   onOrders(now => {
     live.say(now?.state);
     // Going to the same address asks for the orders again.
@@ -57,8 +64,11 @@ export async function inboxView({argument: id, leaving}) {
     later.show((now?.later ?? []).filter(order => !isBegun(order)), now?.hasMoreLater);
     columns.forEach(each => each.count());
     bar.count();
+    // The cards keep their size until the rush is over, so that no button moves under a hand.
+    const waiting = fresh.list.childElementCount;
+    lanes.classList.toggle('crowded', waiting > (lanes.classList.contains('crowded') ? 0 : ROOMY_MAX));
     // Only a board that has its orders can say that there are none.
-    columns.forEach(each => each.sayNone(Boolean(now?.orders)));
+    setOrRemove(fresh.list, 'data-none', now?.orders && 'No new orders. They will appear here automatically.');
     if (now?.orders) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
@@ -71,16 +81,26 @@ export async function inboxView({argument: id, leaving}) {
     board.card(order)?.said(heard);
     bar.count();
   }, leaving);
-  const [fresh, ...rest] = columns;
   const isWorker = cooksAt(id);
+  isWorker && fresh.head.append(bar.acceptAll);
   return [
-    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut, unpaid,
+    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live, isWorker && bar.element), refused, cut, unpaid,
     closedNotice(path, restaurant, leaving),
     !isWorker && notice('info', h('p', {}, 'You are viewing as an operator. Only the owner and staff can accept orders.')),
-    lost.element, fresh.element, isWorker && bar.element, fresh.list,
-    h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
-    later.element, isWorker && kitchenPush(id),
+    lost.element, lanes, later.element, isWorker && kitchenPush(id),
   ];
+}
+
+/** Follows which dishes are switched off, which another screen may do. Returns {isSoldOut(itemId), ask()}. */
+function soldOutDishes(path, leaving, changed) {
+  let ids = new Set();
+  const ask = () => get(`${path}/menu/items`, {signal: leaving}).then(({items}) => {
+    ids = new Set(items.filter(dish => !dish.inStock).map(dish => dish.id));
+    changed();
+  }, () => {});
+  every(MINUTE_MILLIS, ask, leaving);
+  ask();
+  return {isSoldOut: id => ids.has(id), ask};
 }
 
 /** An order for later that is cooked early belongs with the others in the kitchen. */
@@ -113,10 +133,11 @@ function closedNotice(path, first, leaving) {
 function laterOrders(make) {
   const waiting = column('Scheduled', []);
   const cut = h('p', {class: 'soft', id: 'more-later'}, 'There are more scheduled orders. They will appear nearer the time.');
-  const element = h('section', {hidden: true}, waiting.element, waiting.list, cut);
+  const element = h('section', {hidden: true}, waiting.section, cut);
   const shown = cards(make, () => waiting.list);
   return {
     element,
+    all: shown.all,
     show(orders, hasMore) {
       shown.showSorted(orders);
       waiting.count();
@@ -129,12 +150,12 @@ function laterOrders(make) {
 function column(name, statuses) {
   const list = h('ul', {class: 'plain tickets', 'data-column': name, 'aria-label': name});
   const number = h('span', {class: 'tag'}, '0');
+  const head = h('div', {class: 'lane-head'}, h('h2', {}, `${name} `, number));
   return {
     statuses,
     list,
-    element: h('h2', {}, `${name} `, number),
-    sayNone: isKnown => (isKnown ? list.setAttribute('data-none', statuses.includes('PLACED') ? 'No new orders. They will appear here automatically.' : 'None')
-      : list.removeAttribute('data-none')),
+    head,
+    section: h('div', {}, head, list),
     count() {
       setText(number, String(list.childElementCount));
     },

@@ -9,9 +9,9 @@ import {answerOf, button, complaint, fill, h, notice, parts, select} from '../sh
 import {addressLines, ERASED, isOver, money, plural, statusOf, when} from '../shared/format.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
-import {cancelForm, commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withReason} from './cards.js';
+import {cancelForm, commander, completion, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, stepOf, withReason} from './cards.js';
 import {corrections, shortening} from './corrections.js';
-import {idCheck, idCheckForm} from './id-check.js';
+import {idCheck} from './id-check.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark, printOrder} from './kitchen-print.js';
 
@@ -52,7 +52,7 @@ export function openOrder(first, minutes) {
   let details = '';
   const show = order => {
     now = order;
-    fill(state, statusOf(order), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
+    fill(state, order.status === 'PLACED' ? 'Waiting to be accepted' : statusOf(order), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
       courierOf(order) && `. ${courierOf(order)}`);
     const newer = JSON.stringify([order.lines, order.note, order.doorNote, order.deliverTo, order.erased]);
     if (details !== newer) {
@@ -62,7 +62,7 @@ export function openOrder(first, minutes) {
     fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
     refunds?.show(order);
     delivery?.show(order);
-    const which = order.status + order.lines.map(line => line.quantity) + JSON.stringify(order.checkId);
+    const which = stepOf(order) + order.lines.map(line => line.quantity);
     if (status !== which) {
       status = which;
       fill(actions, role === 'operator' ? stopping(order, command) : commands(order, command, () => now, minutes));
@@ -126,14 +126,11 @@ function commands(order, command, latest, minutes) {
   const cancel = cancelForm(order, command);
   const later = button('Add 10 minutes', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   const short = shortening(order, command);
+  const done = order.service === 'COLLECTION' ? completion(order, command) : null;
   switch (order.status) {
     case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];
     case 'PREPARING': return [answered(null, [press('Ready', 'ready'), later, short.open], cancel), short.form];
-    case 'READY': {
-      const isAtCounter = order.service === 'COLLECTION';
-      const noId = isAtCounter && order.checkId ? idCheckForm(order, command) : null;
-      return [answered(null, isAtCounter && [press(noId ? 'ID checked, collected' : 'Collected', 'collect'), noId?.open], cancel), noId?.form];
-    }
+    case 'READY': return [answered(null, done?.buttons, cancel), done?.form];
     default: return null;
   }
 }

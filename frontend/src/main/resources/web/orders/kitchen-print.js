@@ -5,7 +5,7 @@ import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
 import {addressLines, clock, ERASED, isOver, money, vatRows} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
-import {doorNoteOf, dueAt, isInHouse, linesLeft, takenOff, withChoices} from './cards.js';
+import {doorNoteOf, dueAt, isInHouse, linesLeft, linesOf, takenOff, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
 const DATED = new Intl.DateTimeFormat('en-GB',
@@ -15,8 +15,8 @@ const PRINTED_MAX = 200;
 
 /** @param isForBag otherwise it is for the kitchen */
 export function printOrder(order, isForBag) {
-  const sheet = h('section', {class: isForBag ? 'printout bag' : 'printout'}, head(order), isForBag ? bag(order) : kitchen(order),
-    takenOff(order) && h('p', {class: 'warned'}, takenOff(order)));
+  const sheet = h('section', {class: isForBag ? 'printout bag' : 'printout'}, head(order), isForBag ? bag(order) : kitchen(order));
+  sheet.classList.toggle('allergic', Boolean(order.mentionsAllergy));
   const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
   write('printed', [...others, {id: order.id, isForBag, due: dueText(order)}].slice(-PRINTED_MAX));
   printSheet(sheet);
@@ -47,8 +47,9 @@ function tidy() {
 const head = order => [
   CALLED_OFF.includes(order.status) && h('p', {class: 'warned'}, 'CANCELLED'),
   h('h1', {}, order.number),
-  h('p', {}, order.service === 'DELIVERY' ? 'Delivery' : 'Collection', order.byTelephone && ', by telephone', dueAt(order) && `, ready at ${clock(dueAt(order))}`),
+  h('p', {}, h('strong', {}, order.service === 'DELIVERY' ? 'Delivery' : 'Collection'), order.byTelephone && ', by telephone', dueAt(order) && `, ready at ${clock(dueAt(order))}`),
   dueText(order) && h('p', {class: 'warned'}, dueText(order)),
+  order.checkId && h('p', {class: 'warned'}, 'CHECK ID'),
   order.wantedAt && h('p', {class: 'warned'}, `For ${DATED.format(new Date(order.wantedAt))}`),
 ];
 
@@ -60,8 +61,7 @@ function kitchen(order) {
     order.mentionsAllergy && h('p', {class: 'warned'}, 'Allergy'),
     order.note && h('p', {class: 'typed warned'}, order.note),
     order.mentionsAllergy && doorNoteOf(order),
-    h('ul', {}, linesLeft(order).map(line => h('li', {}, dish(line), line.ordered > line.quantity && h('strong', {}, ` (was ${line.ordered})`),
-      line.note && h('p', {class: 'typed warned'}, line.note)))),
+    linesOf(order),
   ];
 }
 
@@ -79,6 +79,7 @@ function bag(order) {
         .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),
       amount(h('strong', {}, 'Total'), order.totalPence),
       vatRows(order).map(([label, pence]) => amount(label, pence)))),
+    takenOff(order) && h('p', {class: 'warned'}, takenOff(order)),
   ];
 }
 

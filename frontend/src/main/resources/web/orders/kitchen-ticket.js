@@ -1,55 +1,68 @@
-// An order's card on the kitchen board: a short summary and the next action. Tapping the order number opens the details.
+// An order's card on the kitchen board: what to cook, in large type, and the next action. Tapping the order number opens the details.
 
 import {dueMark} from '../payments/due.js';
 import {button, fill, h, setText} from '../shared/dom.js';
-import {clockLeft, ERASED, plural, typed, when} from '../shared/format.js';
+import {clockLeft, dishName, ERASED, plural, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
-import {commander, courierOf, dueAt, linesLeft, startCooking, takenOff, withChoices} from './cards.js';
+import {commander, completion, courierOf, dishesIn, dueAt, linesLeft, linesOf, startCooking, stepOf} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark} from './kitchen-print.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
+const UNCOOKED = ['PLACED', 'ACCEPTED'];
 
 /**
- * @param board open(order), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked
+ * @param board open(order), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked,
+ *   isSoldOut(itemId)
  */
 export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
   const command = commander(first.id, said);
   const box = h('input', {type: 'checkbox', 'aria-label': `Select ${first.number}`, onchange: () => board.chosen()});
   const time = h('span', {class: 'left'});
-  const action = h('span');
-  const what = h('p', {class: 'what'});
+  const action = h('div', {class: 'next'});
+  const badges = h('div', {class: 'badges'});
+  const what = h('div', {class: 'what'});
   const courier = h('p', {class: 'courier'});
-  const marks = h('p', {class: 'marks'});
+  const marks = h('div', {class: 'marks'});
+  const due = h('p', {class: 'owing'});
   const isWorker = cooksAt(first.restaurantId);
   const delivery = isWorker ? deliverySteps(command, false) : null;
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
-      button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time, action),
-    what, h('p', {class: 'whose'}, nameAndPhone(first)), courier, marks, delivery, said);
+      button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time),
+    badges, what, marks, h('p', {class: 'whose'}, nameAndPhone(first)), due, courier, action, delivery, said);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
-  const mark = () => fill(marks, dueMark(now), outdatedMark(now),
-    (now.mentionsAllergy || talk.mentionsAllergy) && h('strong', {class: 'mark bad'}, 'Allergy'),
-    talk.unread > 0 && h('strong', {class: 'mark warn'}, plural(talk.unread, 'new message')),
-    takenOff(now) && h('strong', {class: 'mark warn'}, takenOff(now)),
-    now.byTelephone && h('span', {class: 'mark'}, 'By telephone'),
-    now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
-    now.note && h('span', {class: 'mark'}, now.note),
-    // The allergy may have been written into the wrong field.
-    now.mentionsAllergy && now.doorNote ? h('span', {class: 'mark'}, h('span', {class: 'soft'}, 'Delivery instructions: '), typed(now.doorNote)) : null);
+  const mentionsAllergy = () => Boolean(now.mentionsAllergy) || talk.mentionsAllergy;
+  const mark = () => {
+    element.classList.toggle('allergic', mentionsAllergy());
+    fill(badges, serviceBadge(now),
+      mentionsAllergy() && h('strong', {class: 'mark bad'}, 'Allergy'),
+      now.checkId && h('strong', {class: 'mark bad check-id'}, 'Check ID'),
+      talk.unread > 0 && h('strong', {class: 'mark warn'}, plural(talk.unread, 'new message')),
+      now.byTelephone && h('span', {class: 'soft'}, 'By telephone'));
+    const soldOut = UNCOOKED.includes(now.status) ? linesLeft(now).flatMap(dishesIn).filter(dish => board.isSoldOut(dish.itemId)) : [];
+    fill(marks, outdatedMark(now),
+      now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
+      soldOut.length > 0 && h('strong', {class: 'mark bad sold-out'}, `Sold out: ${[...new Set(soldOut.map(dishName))].join(', ')}`),
+      now.note && h('p', {class: 'typed note'}, now.note),
+      // The allergy may have been written into the wrong field.
+      now.mentionsAllergy && now.doorNote ? h('p', {class: 'typed note'}, 'Delivery instructions: ', typed(now.doorNote)) : null);
+    fill(due, dueMark(now));
+  };
   const tick = () => {
     const until = now.answerBy ? Date.parse(now.answerBy) - Date.now() : null;
     // An order for later has days.
     const left = until > ANSWER_MILLIS_MAX ? null : until;
-    const text = left === null ? (dueAt(now) ? when(dueAt(now)) : '')
-      : left < WARN_MILLIS ? clockLeft(left) : `${Math.floor(left / MINUTE_MILLIS)} min`;
-    setText(time, text);
+    const ready = dueAt(now);
+    const isLate = ready !== null && Date.parse(ready) + MINUTE_MILLIS < Date.now();
+    setText(time, left !== null ? timeLeft(left) : isLate ? `Late: due ${when(ready)}` : ready ? `Due ${when(ready)}` : '');
     element.classList.toggle('urgent', left !== null && left < WARN_MILLIS);
+    element.classList.toggle('late', isLate);
   };
   return {
     element,
@@ -58,7 +71,7 @@ export function ticket(first, board) {
     isChosen: () => now.status === 'PLACED' && box.checked,
     accept: () => command('accept', () => board.promised(now)),
     order: () => now,
-    mentionsAllergy: () => now.mentionsAllergy || talk.mentionsAllergy,
+    mentionsAllergy,
     said(heard) {
       talk = heard;
       mark();
@@ -68,24 +81,24 @@ export function ticket(first, board) {
       const isNew = order.status === 'PLACED';
       element.classList.toggle('new', isNew);
       box.hidden = !isNew || !isWorker;
-      setText(what, dishes(order));
-      what.classList.toggle('noted', order.lines.some(line => line.note));
+      fill(what, linesOf(order));
       courier.textContent = courierOf(order);
       courier.classList.toggle('claimed', Boolean(order.courier));
       delivery?.show(order);
       mark();
       tick();
-      if (shown !== order.status) {
-        shown = order.status;
+      if (shown !== stepOf(order)) {
+        shown = stepOf(order);
         fill(action, isWorker && next(order, command, () => board.promised(now)));
       }
     },
   };
 }
 
-// No line may break between a number and its dish.
-const dishes = order => `${order.service === 'DELIVERY' ? 'Delivery' : 'Collection'}: ${linesLeft(order).map(line =>
-  `${line.quantity}\u00a0×\u00a0${withChoices(line)}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
+const timeLeft = millis => millis < WARN_MILLIS ? `${clockLeft(millis)} left` : `${Math.floor(millis / MINUTE_MILLIS)} min left`;
+
+const serviceBadge = ({service}) => service === 'DELIVERY'
+  ? h('strong', {class: 'service delivery', 'data-icon': 'bike'}, 'Delivery') : h('strong', {class: 'service', 'data-icon': 'bag'}, 'Collection');
 
 const nameAndPhone = order => order.erased ? ERASED : order.deliverTo
   ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : 'No name';
@@ -95,8 +108,9 @@ function next(order, command, promised) {
   if (order.status === 'PLACED') {
     return press('Accept', 'accept', promised);
   }
-  if (order.status === 'READY') {
-    return order.service === 'COLLECTION' ? press('Collected', 'collect') : null;
+  if (order.status === 'READY' && order.service === 'COLLECTION') {
+    const {buttons, form} = completion(order, command);
+    return [buttons, form];
   }
   if (order.status === 'ACCEPTED') {
     return startCooking(order, command);

@@ -44,7 +44,11 @@ public sealed interface Bill permits Quote, Order {
       List<String> choices,
       List<String> diet,
       @JsonSetter(nulls = Nulls.SET) List<String> allergens,
-      FreeText note) {}
+      FreeText note,
+      KnownAllergens knownAllergens) {}
+
+  /** The allergens of a line for which some are known, but not all. */
+  record KnownAllergens(List<String> contains, List<String> notStatedFor) {}
 
   /**
    * @param percent null for the tip and all that has no stated rate

@@ -45,11 +45,17 @@ final class DishLabels {
 
   /** The dish of an order's line, with its choices. */
   String of(Bill.Line line) {
+    List<String> choices = choices(line);
+    return choices.isEmpty() ? name(line) : name(line) + " (" + String.join(", ", choices) + ")";
+  }
+
+  String name(Bill.Line line) {
+    return mark(learn(line), line) + OrderText.dish(line);
+  }
+
+  List<String> choices(Bill.Line line) {
     NumberedDish dish = learn(line);
-    List<String> choices =
-        line.choices().stream().map(choice -> mark(dish, choice) + choice).toList();
-    String label = mark(dish, line) + OrderText.dish(line);
-    return choices.isEmpty() ? label : label + " (" + String.join(", ", choices) + ")";
+    return line.choices().stream().map(choice -> mark(dish, choice) + choice).toList();
   }
 
   /** Whether the label of this line has a number in it. */

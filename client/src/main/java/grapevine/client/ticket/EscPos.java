@@ -48,11 +48,20 @@ final class EscPos {
    * @param isMarked printed white on black
    */
   EscPos line(Size size, boolean isMarked, String text) {
+    return write(size, isMarked, "", text);
+  }
+
+  /** A line that belongs to the dish above it. */
+  EscPos indented(Size size, boolean isMarked, String text) {
+    return write(size, isMarked, "    ", text);
+  }
+
+  private EscPos write(Size size, boolean isMarked, String indent, String text) {
     bytes.writeBytes(
         new byte[] {0x1d, '!', (byte) size.code, 0x1d, 'B', (byte) (isMarked ? 1 : 0)});
     hasLostLetters |= CodePage.isLost(text);
-    for (String line : wrapped(CodePage.printable(text), width / size.columns)) {
-      bytes.writeBytes(line.getBytes(CodePage.PAGE_858));
+    for (String line : wrapped(CodePage.printable(text), width / size.columns - indent.length())) {
+      bytes.writeBytes((indent + line).getBytes(CodePage.PAGE_858));
       bytes.write('\n');
     }
     return this;

@@ -18,6 +18,9 @@ import java.util.Map;
  * bag ticket has prices. One instance makes all tickets of a live view, on one thread at a time.
  */
 public final class TicketRenderer {
+  /** A dish on the kitchen ticket. Lines of an order that are equal in all this are added up. */
+  private record PrintedDish(String name, List<String> choices, String note, String allergens) {}
+
   private final PaperWidth roll;
   private final DishLabels labels = new DishLabels();
 
@@ -64,8 +67,8 @@ public final class TicketRenderer {
     }
     notes(paper, order, before);
     paper.rule();
-    Map<String, Integer> old = before == null ? Map.of() : dishes(before);
-    Map<String, Integer> now = dishes(order);
+    Map<PrintedDish, Integer> old = before == null ? Map.of() : dishes(before);
+    Map<PrintedDish, Integer> now = dishes(order);
     now.forEach(
         (dish, quantity) ->
             dish(paper, dish, quantity, before == null ? quantity : old.getOrDefault(dish, 0)));
@@ -174,13 +177,24 @@ public final class TicketRenderer {
   /**
    * @param before how many there were; -1 if this line says nothing new
    */
-  private static void dish(EscPos paper, String dish, int quantity, int before) {
+  private static void dish(EscPos paper, PrintedDish dish, int quantity, int before) {
+    if (before < 0) {
+      return;
+    }
+    String counted = quantity + " x " + dish.name();
     if (before == quantity) {
-      paper.line(Size.TALL, quantity + " x " + dish);
+      paper.line(Size.TALL, counted);
     } else if (before == 0) {
-      paper.line(Size.TALL, true, "ADDED: " + quantity + " x " + dish);
-    } else if (before > 0) {
-      paper.line(Size.TALL, true, "NOW " + quantity + " x " + dish + " (was " + before + ")");
+      paper.line(Size.TALL, true, "ADDED: " + counted);
+    } else {
+      paper.line(Size.TALL, true, "NOW " + counted + " (was " + before + ")");
+    }
+    dish.choices().forEach(choice -> paper.indented(Size.TALL, false, choice));
+    if (!dish.note().isEmpty()) {
+      paper.indented(Size.TALL, true, dish.note());
+    }
+    if (!dish.allergens().isEmpty()) {
+      paper.indented(Size.NORMAL, false, dish.allergens());
     }
   }
 
@@ -191,15 +205,30 @@ public final class TicketRenderer {
   }
 
   /** The quantity of each dish with its choices and its own note. */
-  private Map<String, Integer> dishes(Order order) {
+  private Map<PrintedDish, Integer> dishes(Order order) {
     labels.learnOrder(order);
-    Map<String, Integer> dishes = new LinkedHashMap<>();
+    Map<PrintedDish, Integer> dishes = new LinkedHashMap<>();
     for (Bill.Line line : order.lines()) {
-      String note = line.note().toString();
-      String dish = labels.of(line) + (note.isEmpty() ? "" : ": " + note);
+      PrintedDish dish =
+          new PrintedDish(
+              labels.name(line), labels.choices(line), line.note().toString(), allergens(order, line));
       dishes.merge(dish, line.quantity(), Integer::sum);
     }
     return dishes;
+  }
+
+  /** Empty if no allergen is known, unless the customer has mentioned an allergy. */
+  private static String allergens(Order order, Bill.Line line) {
+    if (line.knownAllergens() != null) {
+      return "Contains %s. Allergens not stated for %s."
+          .formatted(
+              String.join(", ", line.knownAllergens().contains()),
+              String.join(", ", line.knownAllergens().notStatedFor()));
+    }
+    if (line.allergens() == null) {
+      return order.mentionsAllergy() ? "Allergens not stated" : "";
+    }
+    return line.allergens().isEmpty() ? "" : "Contains " + String.join(", ", line.allergens());
   }
 
   private static void amount(EscPos paper, String label, long pence) {

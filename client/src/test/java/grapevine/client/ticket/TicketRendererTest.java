@@ -50,8 +50,31 @@ class TicketRendererTest {
     List<String> text = text(forKitchen(tickets, order("Ada", "Nut free", line(2, "Pie")), null));
     assertThat(text)
         .contains("KD 471", "Delivery, ready at 19:25", "Ada", "ALLERGY", "Nut free")
-        .contains("2 x Pie (Hot)", "Placed 19:00")
+        .containsSubsequence("2 x Pie", "    Hot", "Placed 19:00")
         .noneMatch(line -> line.contains("\u00a3"));
+  }
+
+  @Test
+  void a_dish_has_its_choices_note_and_known_allergens_below_it() {
+    ObjectNode pizza = dish("a", "Pizza").put("note", "Well done");
+    pizza.putArray("choices").add("12 inch").add("Olives");
+    ObjectNode known = pizza.putObject("knownAllergens");
+    known.putArray("contains").add("gluten");
+    known.putArray("notStatedFor").add("Olives");
+    ObjectNode tea = dish("b", "Tea");
+    tea.putArray("allergens").add("milk");
+    assertThat(text(forKitchen(tickets, orderOf(pizza, tea, dish("c", "Soup")), null)))
+        .containsSequence(
+            "1 x Pizza",
+            "    12 inch",
+            "    Olives",
+            "    Well done",
+            "    Contains gluten. Allergens not stated",
+            "    for Olives.",
+            "1 x Tea",
+            "    Contains milk",
+            "1 x Soup",
+            "    Allergens not stated");
   }
 
   @Test
@@ -90,9 +113,10 @@ class TicketRendererTest {
     JsonNode now =
         order("Ada", "Ring", line(1, "Pie") + "," + line(1, "Tea") + "," + line(3, "Bun"));
     assertThat(text(forKitchen(tickets, now, before)))
-        .contains("CHANGED", "NOW 1 x Pie (Hot) (was 2)", "1 x Tea (Hot)", "ADDED: 3 x Bun (Hot)");
+        .containsSubsequence(
+            "CHANGED", "NOW 1 x Pie (was 2)", "    Hot", "1 x Tea", "    Hot", "ADDED: 3 x Bun", "    Hot");
     assertThat(text(forKitchen(tickets, before, now)))
-        .contains("NOW 0 x Bun (Hot) (was 3)", "NOW 2 x Pie (Hot) (was 1)");
+        .contains("NOW 0 x Bun (was 3)", "NOW 2 x Pie (was 1)");
     assertThat(text(forKitchen(tickets, now, now))).contains("AGAIN").doesNotContain("CHANGED");
   }
 
@@ -219,11 +243,11 @@ class TicketRendererTest {
                     tickets,
                     orderOf(dish("a", "\u7092\u996d"), dish("b", "\u7092\u9762"), small, large),
                     null)))
-        .contains(
+        .containsSubsequence(
             "1 x [dish 1] ??",
             "1 x [dish 2] ??",
-            "1 x Rice ([choice 1] ?)",
-            "1 x Rice ([choice 2] ?)");
+            "1 x Rice", "    [choice 1] ?",
+            "1 x Rice", "    [choice 2] ?");
   }
 
   @Test

@@ -162,6 +162,7 @@ class OwnerPageTest {
     browser.type("[data-district=minimum]", "15");
     browser.click("#save-terms");
     browser.awaitText("#district-fees", "is not a district");
+    assertThat(browser.complaints()).as("the API has refused it").hasSize(1);
     browser.type("[data-district=outcodes]", "dh7 and 8");
     look("terms");
     browser.click("#save-terms");

@@ -32,9 +32,9 @@ export function idCheckForm(order, command) {
   const {restLeft, restToCollectPence} = order.checkId;
   const end = () => command(order.status === 'OUT_FOR_DELIVERY' ? 'fail' : 'cancel', {reason: 'No proof of age was shown'});
   const confirm = button(restLeft ? 'Remove these items' : 'End this order', restLeft ? () => command(ID_FAILED) : end, {class: 'main', 'data-do': ID_FAILED});
-  const rest = restToCollectPence > 0 ? `Keep the items for adults. Hand over the rest, and collect ${money(restToCollectPence)}.`
-    : 'Keep the items for adults, and hand over the rest. Collect nothing. Any money paid online for those items is refunded automatically.';
-  const form = h('div', {class: 'reason', hidden: true}, h('p', {}, restLeft ? rest : 'Everything in this order is for adults only. Hand over nothing, and collect nothing.'),
+  const rest = restToCollectPence > 0 ? `Hand over everything except the items for adults, and collect ${money(restToCollectPence)}.`
+    : 'Hand over everything except the items for adults, and collect nothing. Any money paid online for those items is refunded automatically.';
+  const form = h('form', {class: 'reason', hidden: true}, h('p', {}, restLeft ? rest : 'Everything in this order is for adults only. Hand over nothing, and collect nothing.'),
     h('p', {class: 'actions'}, confirm, button('Back', () => turn(false), {class: 'quiet'})));
   const {open, turn} = collapsible('No valid ID', `no-id-${order.id}`, form, confirm);
   return {open, form};

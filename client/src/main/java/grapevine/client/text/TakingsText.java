@@ -57,7 +57,7 @@ public final class TakingsText {
 
   private record ByService(String service, int orders, long totalPence) {}
 
-  private record DishSales(String name, String heading, String quantity, long totalPence) {}
+  private record DishSales(String name, String heading, String quantity, long totalPence, Long inDeals) {}
 
   private TakingsText() {}
 
@@ -219,7 +219,7 @@ public final class TakingsText {
     for (DishSales dish : dishes) {
       table.row(
           OrderText.dish(dish.name(), dish.heading()),
-          dish.quantity(),
+          dish.inDeals() == null ? dish.quantity() : dish.quantity() + " + " + dish.inDeals() + " in deals",
           screen.money(dish.totalPence()));
     }
     return table.lines(screen.width());

@@ -2,14 +2,17 @@
 // cannot be ordered.
 
 import {ask, get} from '../shared/api.js';
-import {askBy, facts} from '../shared/dish-facts.js';
+import {lineFacts} from '../shared/dish-facts.js';
 import {button, fill, h} from '../shared/dom.js';
 import {capital, dishName, money} from '../shared/format.js';
-import {amount, basketNow, linesOf, serviceOf, setNote, setQuantity} from './basket.js';
+import {read} from '../shared/store.js';
+import {amount, basketNow, linePence, linesOf, serviceOf, setNote, setQuantity} from './basket.js';
 
 const PATIENCE_MILLIS = 1_000;
+/** Another time or service ends these issues, so their lines need not go. Their details name the dish. */
+const PASSING = ['ITEM_OUTSIDE_HOURS', 'ITEM_NOT_FOR_SERVICE'];
 
-/** The facts by line. */
+/** What the last quote of each line has said, as {quoted, phone}. */
 const known = new Map();
 
 /** What the last quote has against a line, by line. */
@@ -52,7 +55,7 @@ export async function learnFacts(restaurantId, quote) {
   }));
   const phone = await phoneFor(restaurantId, quote.lines);
   for (const line of quote.lines) {
-    known.set(keyOf(restaurantId, line.itemId, line.choices), () => facts(line.diet, line.allergens, askBy(phone)));
+    known.set(keyOf(restaurantId, line.itemId, line.choices), {quoted: line, phone});
   }
   document.querySelectorAll('[data-line]').forEach(row => row.update());
 }
@@ -61,7 +64,8 @@ export async function learnFacts(restaurantId, quote) {
 export async function askFacts(basket, signal) {
   const lines = linesOf(basket);
   try {
-    const quote = await ask('/v1/quotes', {restaurantId: basket.restaurantId, service: serviceOf(basket), lines}, {signal, patience: PATIENCE_MILLIS});
+    const quote = await ask('/v1/quotes', {restaurantId: basket.restaurantId, service: serviceOf(basket), lines, wantedAt: read('checkout')?.wantedAt ?? undefined},
+      {signal, patience: PATIENCE_MILLIS});
     // Issues point at lines by their place, which may have changed meanwhile.
     if (JSON.stringify(linesOf(basketNow())) === JSON.stringify(lines)) {
       await learnFacts(basket.restaurantId, quote);
@@ -71,15 +75,20 @@ export async function askFacts(basket, signal) {
   }
 }
 
-/** The lines of the basket with their buttons, for the menu and the checkout. */
-export const lineList = (basket, changed, withNotes = false) =>
-  h('ul', {class: 'plain'}, basket.lines.map((line, index) => lineRow(basket, line, index, changed, withNotes)));
+/**
+ * The lines of the basket with their buttons.
+ *
+ * @param isCheckout whether the lines have notes and the prices of the last quote, which must add up to its subtotal
+ */
+export const lineList = (basket, changed, isCheckout = false) =>
+  h('ul', {class: 'plain'}, basket.lines.map((line, index) => lineRow(basket, line, index, changed, isCheckout)));
 
 /** The row has update(), which shows the last quote and leaves the focus and a half-typed note alone. */
-function lineRow(basket, line, index, changed, withNotes) {
+function lineRow(basket, line, index, changed, isCheckout) {
   const key = keyOf(basket.restaurantId, line.itemId, line.choiceNames);
   const stated = h('span', {class: 'line-facts'});
-  const why = h('strong', {class: 'wrong small'});
+  const price = h('span');
+  const why = h('strong', {class: 'small'});
   const remove = button('Remove', () => {
     setQuantity(index, 0);
     changed();
@@ -88,20 +97,24 @@ function lineRow(basket, line, index, changed, withNotes) {
   const fault = h('p', {class: 'fault'}, why, remove);
   const row = h('li', {class: 'line editable', 'data-line': key},
     h('div', {}, h('strong', {}, dishName(line)), ' ', line.choiceNames.length > 0 && h('span', {class: 'small'}, line.choiceNames.join(', ')), stated,
-      withNotes && noteOf(line, index)),
-    h('div', {}, h('span', {}, money(line.unitPence * line.quantity)), amount(line, index, changed)), fault);
+      isCheckout && noteOf(line, index)),
+    h('div', {}, price, amount(line, index, changed)), fault);
   row.update = () => {
     const issue = faults.get(key);
-    fill(stated, known.get(key)?.());
+    const {quoted, phone} = known.get(key) ?? {};
+    fill(stated, quoted && lineFacts(quoted, phone));
+    price.textContent = money((isCheckout && quoted ? quoted.unitPricePence : linePence(line, serviceOf(basket))) * line.quantity);
     fault.hidden = !issue;
     why.textContent = issue ? capital(faultOf(issue)) : '';
-    row.classList.toggle('faulty', Boolean(issue));
+    row.classList.toggle('faulty', Boolean(issue) && !isPassing(issue));
   };
   row.update();
   return row;
 }
 
-/** What is wrong with a line, without the name of its dish. */
+export const isPassing = ({code}) => PASSING.includes(code);
+
+/** What is wrong with a line. */
 export const faultOf = ({code, pointer, detail}) =>
   code === 'ITEM_UNKNOWN' ? 'no longer on the menu' : code === 'ITEM_OUT_OF_STOCK' && pointer.endsWith('/itemId') ? 'sold out' : detail;
 

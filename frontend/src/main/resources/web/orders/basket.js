@@ -1,5 +1,6 @@
 // The basket, for one restaurant at a time. It survives a reload.
 
+import {get} from '../shared/api.js';
 import {confirmed, h} from '../shared/dom.js';
 import {dishName} from '../shared/format.js';
 import {forget, onChange, read, write} from '../shared/store.js';
@@ -13,13 +14,16 @@ let stored = 'basket';
 
 /**
  * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, before, lines}, or null. A line is {itemId, name, heading, choices,
- * choiceNames, unitPence, quantity, note}.
+ * choiceNames, unitPence, collectionPence, quantity, note}.
  */
 export const basketNow = () => read(stored);
 
 export const basketCount = () => (basketNow()?.lines ?? []).reduce((sum, line) => sum + line.quantity, 0);
 
-export const basketPence = basket => basket.lines.reduce((sum, line) => sum + line.quantity * line.unitPence, 0);
+/** What one portion of a line cost when it was added. A basket of an earlier release has no price for collection. */
+export const linePence = (line, service) => service === 'COLLECTION' ? line.collectionPence ?? line.unitPence : line.unitPence;
+
+export const basketPence = basket => basket.lines.reduce((sum, line) => sum + line.quantity * linePence(line, serviceOf(basket)), 0);
 
 /** Delivery, unless the customer has chosen collection at the checkout, or the restaurant does not deliver. */
 export function serviceOf({services = ['DELIVERY', 'COLLECTION']}) {
@@ -75,6 +79,10 @@ export function headingOf(menu, dish) {
 export function limitBy(menu) {
   lastMenu = menu;
 }
+
+/** The restaurant's menu, which its shop has usually read already; null if it does not arrive. */
+export const menuOf = async restaurantId => lastMenu?.restaurantId === restaurantId ? lastMenu
+  : get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/menu`, {patience: 0}).catch(() => null);
 
 /** Whether so many more of a dish are left, as far as is known. All its lines count, whatever their choices. */
 export function areLeft(restaurantId, itemId, more) {

@@ -1,7 +1,7 @@
 // The checkout's time picker: as soon as possible, or one of the restaurant's available time slots.
 
 import {get, withQuery} from '../shared/api.js';
-import {h, select} from '../shared/dom.js';
+import {button, fill, h, select} from '../shared/dom.js';
 import {clock, plural, when} from '../shared/format.js';
 import {covers, dateOf, dayOf, isClosedOn} from '../shared/opening.js';
 
@@ -25,10 +25,10 @@ export function orderDays() {
  * Offers only what the restaurant would take.
  *
  * @param chosen the time that was chosen before; null for as soon as possible
- * @param order postcode(): empty for a collection; lacksPostcode(); isCollected(); mayBeNow(): a promise of whether an order for now would be taken;
- *   shown(): called when the times have changed
+ * @param order postcode(): empty for a collection; lacksPostcode(); isCollected(); mayBeNow(): a promise of whether an order for now would be
+ *   taken; dishHours(): a promise of the hours to which the basket's dishes are limited; shown(): called when the times have changed
  * @param changed called with the new choice
- * @return {element, lacksTime(), refresh()}: refresh is called when the service or the postcode has changed
+ * @return {element, lacksTime(), refresh()}: refresh is called when the service, the postcode or the basket has changed
  */
 export function timeForm(restaurantId, chosen, order, changed, leaving) {
   const today = dateOf(Date.now());
@@ -40,19 +40,44 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   const time = select('Time', [], null, value => {
     wanted = value || null;
     time.input.setCustomValidity('');
+    fill(later);
     changed(wanted);
   }, {id: 'time'});
   const why = h('p', {class: 'wrong wide', id: 'no-times', role: 'status', hidden: true});
+  const later = h('p', {class: 'wide'});
+  /** The times of a day that suit the service and all dishes; null if they are not known. */
+  const timesOn = async date => {
+    const [free, opening, dishHours] = await Promise.all([slotsOf(restaurantId, date, order.postcode(), leaving), hours, order.dishHours()]);
+    // The kitchen finishes its last orders after closing, but nobody should plan to come to a locked door.
+    const isOpen = millis => !order.isCollected() || !opening || covers(opening, millis - 1);
+    return free && free.filter(({at}) => isOpen(Date.parse(at)) && dishHours.every(each => covers(each, Date.parse(at))));
+  };
+  /** Offers the first time for dishes that are not served now. It is not chosen unasked, because the customer may want food now. */
+  const offerFirst = async (dishHours, mine) => {
+    for (const {value: date} of [...day.input.options].filter(each => !each.disabled && !dishHours.some(week => isClosedOn(each.value, week)))) {
+      const slots = await timesOn(date);
+      if (!slots || mine !== turn) {
+        return;
+      }
+      if (slots.length > 0) {
+        fill(later, button(`Order for ${when(slots[0].at)}`, () => {
+          day.input.value = dayOfWanted = date;
+          wanted = slots[0].at;
+          changed(wanted);
+          time.input.focus();
+          return refresh();
+        }, {id: 'first-time'}));
+        return;
+      }
+    }
+  };
   /** Another day has no "as soon as possible", so its first time is chosen. An order for later never becomes one for now. */
   const refresh = async () => {
     const mine = ++turn;
     const isToday = day.input.value === today;
     // The times of a delivery depend on where it goes.
     const lacksPostcode = order.lacksPostcode();
-    const [free, mayBeNow, opening] = await Promise.all([
-      lacksPostcode ? null : slotsOf(restaurantId, day.input.value, order.postcode(), leaving), isToday && order.mayBeNow(), hours]);
-    // The kitchen finishes its last orders after closing, but nobody should plan to come to a locked door.
-    const slots = free && free.filter(({at}) => !order.isCollected() || !opening || covers(opening, Date.parse(at) - 1));
+    const [slots, mayBeNow, dishHours] = await Promise.all([lacksPostcode ? null : timesOn(day.input.value), isToday && order.mayBeNow(), order.dishHours()]);
     if (leaving.aborted || mine !== turn) {
       return;
     }
@@ -64,6 +89,10 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     why.hidden = Boolean(lacksPostcode || mayBeNow || keep || slots?.length);
     why.textContent = why.hidden ? '' : slots ? 'No times are available on this day. Choose another day.' : 'We could not load the times. Choose the day again.';
     time.input.setCustomValidity(why.textContent);
+    fill(later);
+    if (dishHours.length > 0 && !lacksPostcode && !mayBeNow && !slots?.some(slot => slot.at === keep)) {
+      offerFirst(dishHours, mine);
+    }
     order.shown();
     if (keep !== wanted) {
       wanted = keep;
@@ -73,7 +102,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   time.input.append(h('option', {value: wanted ?? ''}, wanted ? clock(wanted) : '…'));
   refresh();
   hours.then(opening => markClosedDays(day.input, opening));
-  return {element: h('div', {class: 'fields'}, day, time, why), lacksTime: () => !time.input.validity.valid, refresh};
+  return {element: h('div', {class: 'fields'}, day, time, why, later), lacksTime: () => !time.input.validity.valid, refresh};
 }
 
 const openingHoursOf = async id => (last?.id === id ? last : await restaurantOf(id).catch(() => ({}))).opening;

@@ -3,16 +3,17 @@
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {emailField} from '../contacts/email.js';
 import {methodChoice} from '../payments/methods.js';
-import {suggested} from '../places/postcode.js';
+import {rememberPostcode, suggested} from '../places/postcode.js';
+import {hoursOfLines} from '../restaurants/dish-terms.js';
 import {ask, get} from '../shared/api.js';
-import {button, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
+import {button, checkbox, complaint, field, fill, h, notice, radio, submitted} from '../shared/dom.js';
 import {capital, clock, dishName, money, typed, vatRows, when} from '../shared/format.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {address, go, progress} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {onChange, read, write} from '../shared/store.js';
-import {faultOf, knownProfile, learnFacts, lineList} from './basket-lines.js';
-import {basketNow, linesOf, onBasket, serviceOf} from './basket.js';
+import {faultOf, isPassing, knownProfile, learnFacts, lineList} from './basket-lines.js';
+import {basketNow, linePence, linesOf, menuOf, onBasket, serviceOf} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
 import {tipChoice} from './checkout-tip.js';
@@ -65,15 +66,18 @@ class Checkout {
       this.time.refresh();
     }, addresses);
     knownProfile(this.restaurantId).then(profile => profile.customerPhoneOptional && this.details.waivePhone());
+    this.menu = menuOf(this.restaurantId);
     this.time = timeForm(this.restaurantId, this.choice.wantedAt ?? null,
       {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow(),
-        shown: () => this.showTime(), isCollected: () => this.choice.service === 'COLLECTION'},
+        shown: () => this.showTime(), isCollected: () => this.choice.service === 'COLLECTION', dishHours: () => this.dishHours()},
       wantedAt => this.choose({wantedAt}), leaving);
     this.way = methodChoice(this.choice.paymentMethod, paymentMethod => {
       this.keep({paymentMethod});
       this.showButton();
     });
     this.email = emailField(leaving);
+    this.isAdult = checkbox('I am 18 or over, and will show photo ID', {id: 'adult', required: true, disabled: true});
+    this.age = h('fieldset', {class: 'panel', hidden: true}, h('legend', {}, 'Your order has items for adults only'), this.isAdult);
     this.eta = h('span', {id: 'eta', class: 'small'});
     onBasket(() => this.changed(), leaving);
     // Another tab may choose too, and both show what would be ordered.
@@ -105,7 +109,7 @@ class Checkout {
           h('fieldset', {class: 'panel how'}, h('legend', {class: 'unseen'}, 'Delivery or collection'),
             h('div', {class: 'segments'}, service('DELIVERY', 'Delivery'), service('COLLECTION', 'Collection')), this.details.where, this.time.element),
           h('fieldset', {class: 'panel'}, h('legend', {}, 'Your details'), this.details.who, this.email, privacyLink()),
-          this.way),
+          this.age, this.way),
         h('section', {class: 'panel priced', 'aria-label': 'Price'}, this.extras(), this.price, this.said),
         h('div', {class: 'pay'}, this.whyNot,
           h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
@@ -135,6 +139,7 @@ class Checkout {
     }
     this.showLines();
     this.refresh();
+    this.time.refresh();
   }
 
   extras() {
@@ -163,11 +168,17 @@ class Checkout {
     return this.choice.service === 'DELIVERY' ? this.details.postcode() : '';
   }
 
+  /** Without the menu, the price says if a dish is not served at the chosen time. */
+  async dishHours() {
+    const menu = await this.menu;
+    return menu ? hoursOfLines(menu, basketNow()?.lines ?? []) : [];
+  }
+
   /** Without an answer, the price says what is wrong. */
   async mayBeNow() {
     try {
       const {issues} = await ask('/v1/quotes', {...this.request(), wantedAt: undefined, voucher: undefined}, {signal: this.leaving});
-      return !issues.some(({code}) => code === 'CLOSED' || code === 'QUARTER_FULL');
+      return !issues.some(({code}) => ['CLOSED', 'QUARTER_FULL', 'ITEM_OUTSIDE_HOURS'].includes(code));
     } catch {
       return true;
     }
@@ -216,13 +227,19 @@ class Checkout {
     learnFacts(this.restaurantId, quote);
     fill(this.price,
       isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
-      priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
+      priceChanges(quote, this.choice.service).map(text => notice('warn', h('p', {}, text))),
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
         ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to see the total including delivery.') : notice('bad', h('p', {}, capital(named(issue, this.choice.voucher))))),
       isPriced && sums(quote, this.choice.service));
     this.way.offer(quote.paymentMethods ?? [], this.choice.service);
+    // Disabled too, because a required box would block the form even while hidden.
+    this.age.hidden = this.isAdult.input.disabled = !quote.ageConfirmationRequired;
+    if (this.postcode() && !quote.issues.some(({pointer}) => pointer === '/postcode')) {
+      // The shop then shows the fee and the minimum order for this address.
+      rememberPostcode(this.postcode());
+    }
     this.showWhyNot(quote.issues);
     this.showButton();
   }
@@ -258,7 +275,8 @@ class Checkout {
     this.placeButton.textContent = 'Placing order…';
     fill(this.said);
     try {
-      const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence: this.quote.totalPence};
+      const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence: this.quote.totalPence,
+        ...(!this.age.hidden && {ageConfirmed: this.isAdult.input.checked})};
       if (!await this.email.save()) {
         this.showButton();
         return;
@@ -302,7 +320,7 @@ export function named(issue, voucher) {
   const [, part, index] = issue.pointer.split('/');
   const line = part === 'lines' && basketNow()?.lines[index];
   const subject = line ? dishName(line) : {voucher: voucher ? `Voucher ${typed(voucher)}` : 'Voucher', postcode: 'Postcode'}[part];
-  return subject ? `${subject}: ${faultOf(issue)}` : issue.detail;
+  return subject && !isPassing(issue) ? `${subject}: ${faultOf(issue)}` : issue.detail;
 }
 
 function notYetKnown(problem) {
@@ -319,12 +337,12 @@ function refusal(problem) {
 }
 
 /** The dishes whose prices have changed since they were put into the basket. */
-function priceChanges(quote) {
+function priceChanges(quote, service) {
   const lines = basketNow()?.lines ?? [];
   return quote.lines.flatMap((line, index) => {
     const mine = lines[index];
-    return mine?.itemId === line.itemId && mine.unitPence !== line.unitPricePence
-      ? [`${dishName(line)} is now ${money(line.unitPricePence)} (was ${money(mine.unitPence)}).`] : [];
+    return mine?.itemId === line.itemId && linePence(mine, service) !== line.unitPricePence
+      ? [`${dishName(line)} is now ${money(line.unitPricePence)} (was ${money(linePence(mine, service))}).`] : [];
   });
 }
 

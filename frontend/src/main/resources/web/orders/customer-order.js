@@ -8,7 +8,7 @@ import {paymentStatus} from '../payments/payment-status.js';
 import {shopBefore} from '../restaurants/customer-menu.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
-import {askBy, call, facts} from '../shared/dish-facts.js';
+import {call, lineFacts} from '../shared/dish-facts.js';
 import {button, complaint, confirmed, fill, h, notice, parts, setText} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
@@ -129,6 +129,7 @@ function progressOf(order) {
   return [
     !isOver(order.status) && expected(order),
     stepsOf(order.service, order.status, order.events.map(event => event.status)),
+    !isOver(order.status) && order.checkId && h('p', {id: 'have-id', 'data-icon': 'user'}, 'Your order has items for adults only. Have photo ID ready.'),
     !isOver(order.status) && order.handedOver && h('p', {id: 'own-driver'}, 'The restaurant is delivering your order.'),
   ];
 }
@@ -213,7 +214,7 @@ function receipt(order, phone) {
     h('ul', {class: 'plain'}, order.lines.map(line => h('li', {class: 'line'},
       h('span', {}, `${line.quantity > 0 ? `${line.quantity} ×` : 'Removed:'} ${dishName(line)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
         line.ordered > line.quantity && h('strong', {class: 'small'}, ` (you ordered ${line.ordered})`), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
-        h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, askBy(phone)))),
+        h('span', {class: 'line-facts'}, lineFacts(line, phone))),
       h('span', {}, money(line.linePence))))),
     sums(order, order.service),
     order.erased ? h('p', {class: 'small'}, ERASED) : to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),

@@ -2,13 +2,14 @@
 
 import {receiptLink} from '../payments/refunds.js';
 import {briefPaymentStatus} from '../payments/payment-status.js';
+import {lineOf} from '../restaurants/dish-terms.js';
 import {account, get, withQuery} from '../shared/api.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {write} from '../shared/store.js';
-import {headingOf, keep, mayFill} from './basket.js';
+import {headingOf, keep, limitBy, linePence, mayFill} from './basket.js';
 import {offerDetails} from './checkout-details.js';
 import {isOpenOrder} from './placing.js';
 
@@ -58,13 +59,14 @@ export async function reorder(orderId, said, leaving) {
       return;
     }
     const dishes = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
-    const lines = (today.request.lines ?? []).filter(line => dishes.has(line.itemId)).map(line => lineOf(line, dishes.get(line.itemId), menu));
+    const lines = (today.request.lines ?? []).filter(line => dishes.has(line.itemId)).map(line => lineAgain(line, dishes, menu));
     if (lines.length === 0) {
       throw new Error(`${restaurant.name} no longer has any of these dishes.`);
     }
     keep({restaurantId: restaurant.id, restaurantName: restaurant.name, services: restaurant.services, etaMinutes: restaurant.etaMinutes,
       demo: menu.demo, lines, isAgain: true,
       before: {repriced: repriced(order, lines), deliveryFeePence: order.service === 'DELIVERY' ? order.deliveryFeePence : null}});
+    limitBy(menu);
     offerDetails(order);
     // The menu can be newer than the basket.
     const gone = [...order.lines.filter(line => !dishes.has(line.itemId)), ...today.missing];
@@ -79,12 +81,13 @@ export async function reorder(orderId, said, leaving) {
 /** A sentence for each dish whose price has changed. The lines that are left are in the order's sequence. */
 function repriced(order, lines) {
   const earlier = order.lines.filter(old => lines.some(line => line.itemId === old.itemId));
-  return lines.flatMap((line, index) => line.unitPence === earlier[index].unitPricePence ? []
-    : [`${dishName(line)} is now ${money(line.unitPence)} (last time ${money(earlier[index].unitPricePence)}).`]);
+  return lines.flatMap((line, index) => linePence(line, order.service) === earlier[index].unitPricePence ? []
+    : [`${dishName(line)} is now ${money(linePence(line, order.service))} (last time ${money(earlier[index].unitPricePence)}).`]);
 }
 
-function lineOf({itemId, quantity, choices, note}, dish, menu) {
-  const chosen = dish.options.flatMap(option => option.choices).filter(choice => (choices ?? []).includes(choice.id));
-  return {itemId, name: dish.name, heading: headingOf(menu, dish), quantity, choices: choices ?? [], note, choiceNames: chosen.map(choice => choice.name),
-    unitPence: chosen.reduce((sum, choice) => sum + choice.pricePence, dish.pricePence)};
+function lineAgain({itemId, quantity, choices, note}, dishes, menu) {
+  const dish = dishes.get(itemId);
+  // A meal deal can have the same choice several times.
+  const chosen = dish.options.flatMap(option => option.choices).flatMap(choice => (choices ?? []).filter(id => id === choice.id).map(() => choice));
+  return {...lineOf(dish, chosen, quantity), heading: headingOf(menu, dish), note};
 }

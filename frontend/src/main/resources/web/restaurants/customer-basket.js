@@ -2,7 +2,7 @@
 // basket.
 
 import {askFacts, lineList} from '../orders/basket-lines.js';
-import {basketCount, basketNow, basketPence, onBasket} from '../orders/basket.js';
+import {basketCount, basketNow, basketPence, onBasket, serviceOf} from '../orders/basket.js';
 import {fill, h, setOrRemove} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
@@ -16,7 +16,7 @@ export function showBasket(root, restaurant, leaving) {
   const draw = () => {
     const basket = basketNow();
     const isHere = basket?.restaurantId === restaurant.id;
-    const missing = isHere && delivers(terms) ? terms.minimumOrderPence - basketPence(basket) : 0;
+    const missing = isHere && delivers(terms) && serviceOf(basket) === 'DELIVERY' ? terms.minimumOrderPence - basketPence(basket) : 0;
     const hint = () => missing > 0 && h('p', {class: 'small'}, `Spend ${money(missing)} more for delivery.`);
     const title = !basket || isHere ? 'Basket' : `Basket from ${basket.restaurantName}`;
     fill(root.querySelector('.basket'), h('h2', {tabindex: -1}, title), !basket ? empty('basket', 'Your basket is empty.') : [

@@ -2,7 +2,7 @@
 // interactive.
 
 import {askFacts, profileOf} from '../orders/basket-lines.js';
-import {add, areLeft, basketNow, headingOf, limitBy, mayFill} from '../orders/basket.js';
+import {add, areLeft, basketNow, headingOf, limitBy, mayFill, serviceOf} from '../orders/basket.js';
 import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
 import {rememberPostcode} from '../places/postcode.js';
 import {get, withQuery} from '../shared/api.js';
@@ -20,6 +20,7 @@ import {againstChoice} from './customer-needs.js';
 import {favouriteIds, heart} from './customer-restaurants.js';
 import {dishesOf, isSoldOut, photoOf, shopMarkup, termsOf} from './customer-shop.js';
 import {dishDialog, lineFor} from './dish-dialog.js';
+import {entryOf, limitsOf, rulesText, servicesOf} from './dish-terms.js';
 
 const PATIENCE_MILLIS = 1_000;
 const SHOP_BEFORE = 'grapevine.shop';
@@ -162,7 +163,10 @@ class ShopPage {
   }
 
   dialogOf(dish) {
-    return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish),
+    const rulesOf = entry => entry ? rulesText(entry.dish, limitsOf(entry)) : '';
+    const entry = entryOf(this.menu, dish.id);
+    return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish), service: serviceOf({services: servicesOf(entry, this.restaurant)}),
+      rules: rulesOf(entry), rulesOf: choice => rulesOf(choice.dish && entryOf(this.menu, choice.dish.itemId)),
       against: (option, choice) => againstChoice(dish, option, choice, needs)?.one};
   }
 

@@ -1,20 +1,27 @@
 // Decides which dishes and choices match a customer's filters: {diets, avoided}, two sets. Missing dietary or allergen
 // information never counts as a match.
 
-import {allergensOf, suitsDiet} from '../shared/dish-facts.js';
+import {completeAllergensOf, suitsDiet} from '../shared/dish-facts.js';
 import {isSameFood} from './customer-sizes.js';
+import {variantsOf} from './dish-terms.js';
 
 const BY_CHOICES = {one: 'has too few options marked as suitable', many: 'have too few options marked as suitable'};
 
 /** Why a dish does not suit, in words for one dish and for many; null if it can be ordered so that it does. */
 export function againstDish(dish, needs) {
-  const lacksChoices = option => option.choices.filter(choice => !againstChoice(dish, option, choice, needs)).length < option.min;
-  const hasNeeds = needs.diets.size + needs.avoided.size > 0;
-  return against(dish.diet, allergensOf(dish), needs) ?? (hasNeeds && dish.options.some(lacksChoices) ? BY_CHOICES : null);
+  const suits = option => choice => !againstChoice(dish, option, choice, needs);
+  // A meal deal can have the same dish several times.
+  const lacksChoices = option => option.choices.filter(suits(option)).reduce((sum, choice) => sum + (choice.dish ? option.min : 1), 0) < option.min;
+  const whyNot = against(dish.diet, completeAllergensOf(dish), needs);
+  if (needs.diets.size + needs.avoided.size > 0 && dish.options.some(lacksChoices)) {
+    return whyNot ?? BY_CHOICES;
+  }
+  // Each variant states everything, so one that suits is enough.
+  return variantsOf(dish).length > 0 ? null : whyNot;
 }
 
 export const againstChoice = (dish, option, choice, needs) =>
-  isSameFood(dish, option, choice) ? null : against(choice.diet, choice.allergens, needs);
+  !option.variants && !choice.dish && isSameFood(dish, option, choice) ? null : against(choice.diet, choice.allergens, needs);
 
 function against(diet, allergens, {diets, avoided}) {
   if (allergens?.some(allergen => avoided.has(allergen))) {

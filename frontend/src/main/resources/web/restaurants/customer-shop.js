@@ -3,12 +3,14 @@
 // renderers are needed: the server's shows dishes before the scripts have loaded, and this one works with data from any front
 // end. The page cannot fetch the server's HTML instead, because its content security policy forbids parsing markup.
 
-import {allergensOf, factsText} from '../shared/dish-facts.js';
+import {completeAllergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
 import {money, plural, rating, word} from '../shared/format.js';
-import {momentOf, openingOf} from '../shared/opening.js';
+import {openingOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
 import {delivers} from './customer-restaurants.js';
+import {soldOutText} from './dish-dialog.js';
+import {limitText, priceText, rulesText, servicesOf} from './dish-terms.js';
 
 export const dishesOf = menu => menu.categories.flatMap(category => category.items);
 
@@ -28,7 +30,8 @@ export function shopMarkup({restaurant, profile, menu, shop}) {
         h('div', {id: 'shown', role: 'status'}),
         menu.categories.map((category, index) => h('section', {class: 'category', 'aria-labelledby': `category-${index}`},
           h('h2', {id: `category-${index}`, tabindex: -1}, category.name),
-          h('ul', {class: 'plain'}, category.items.map(dish => row(dish, photoOf(dish, shop))))))),
+          category.availability && h('p', {class: 'served'}, limitText(category.availability)),
+          h('ul', {class: 'plain'}, category.items.map(dish => row(dish, photoOf(dish, shop), servicesOf({category, dish}, restaurant))))))),
       h('aside', {class: 'panel basket', 'aria-label': 'Basket'}, h('h2', {}, 'Basket'))));
 }
 
@@ -65,10 +68,11 @@ export function termsOf(restaurant, postcode = '') {
   const isMeasured = postcode && distanceMetres !== null;
   const time = !openNow ? ['Closed', 'for now']
     : [`${etaMinutes.join('–')} min`, !delivers(restaurant) ? 'to prepare' : isMeasured ? `to ${postcode}` : 'plus travel'];
+  const isExact = postcode || restaurant.feeByDistance === false;
   const terms = !delivers(restaurant) ? [time, ['Collection only', 'no delivery']] : [
     time,
-    postcode || restaurant.feeByDistance === false ? [fee ? money(fee) : 'Free', 'delivery'] : fee ? [`From ${money(fee)}`, 'delivery'] : ['Free', 'delivery nearby'],
-    [minimum ? money(minimum) : 'No', 'minimum order'],
+    isExact ? [fee ? money(fee) : 'Free', 'delivery'] : fee ? [`From ${money(fee)}`, 'delivery'] : ['Free', 'delivery nearby'],
+    [!minimum ? 'No' : isExact ? money(minimum) : `From ${money(minimum)}`, 'minimum order'],
   ];
   return terms.map(([value, label]) => h('li', {}, h('strong', {}, value), h('span', {}, label)));
 }
@@ -82,7 +86,7 @@ const tools = menu => h('div', {class: 'menu-tools'},
 
 function warnings(menu, {phone}) {
   const dishes = dishesOf(menu);
-  const unstated = dishes.filter(dish => allergensOf(dish) === null).length;
+  const unstated = dishes.filter(dish => completeAllergensOf(dish) === null).length;
   return [
     menu.demo && h('p', {class: 'menu-warning', 'data-icon': 'info'}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.'),
     unstated > 0 && h('p', {class: 'menu-warning', 'data-icon': 'info', id: 'unstated'},
@@ -91,16 +95,19 @@ function warnings(menu, {phone}) {
   ];
 }
 
-function row(dish, photo) {
+function row(dish, photo, services) {
   const action = dish.options.length ? 'Choose' : 'Add';
-  const facts = factsText(dish.diet, allergensOf(dish));
-  const stock = isSoldOut(dish) ? `Sold out${dish.backAt ? `, back ${momentOf(dish.backAt)}` : ''}`
+  const facts = dishFactsText(dish);
+  const [price, collected = price] = services.map(service => priceText(dish, service));
+  const rules = rulesText(dish, [dish.rules?.availability]);
+  const stock = isSoldOut(dish) ? soldOutText(dish) : dish.outsideHours ? 'Order for later'
     : dish.portionsLeft > 0 && `${plural(dish.portionsLeft, 'portion')} left`;
   return h('li', {class: 'dish', 'data-dish': dish.id, 'data-gone': isSoldOut(dish)},
     h('div', {},
       h('h3', {}, h('button', {type: 'button', 'data-do': 'open', 'data-on': dish.id}, dish.name)),
       dish.description && h('p', {class: 'dish-words'}, dish.description),
-      h('p', {class: 'dish-line'}, h('strong', {}, money(dish.pricePence)), stock && h('em', {}, stock), facts ? h('span', {}, facts) : null)),
+      h('p', {class: 'dish-line'}, h('strong', {}, price), collected !== price && h('b', {}, `Collection ${collected}`),
+        rules ? h('b', {}, rules) : null, stock && h('em', {}, stock), facts ? h('span', {}, facts) : null)),
     picture(photo, 'small'),
     !isSoldOut(dish) && h('button', {type: 'button', 'data-do': 'add', 'data-on': dish.id, 'data-icon': 'plus', 'aria-label': `${action}: ${dish.name}`},
       h('span', {class: 'unseen'}, action)));

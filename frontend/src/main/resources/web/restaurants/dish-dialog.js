@@ -1,53 +1,68 @@
-// The dialog for one dish: its photo, allergens and options.
+// The dialog for one dish: its photo, allergens and options. Customers and telephone orders both use it.
 
-import {added, allergensOf, aloneHint, askBy, facts} from '../shared/dish-facts.js';
-import {answerOf, h, notice, submitted} from '../shared/dom.js';
-import {money, plural} from '../shared/format.js';
+import {added, aloneHint, askBy, dishFacts, facts} from '../shared/dish-facts.js';
+import {answerOf, fill, h, notice, setText, submitted} from '../shared/dom.js';
+import {money} from '../shared/format.js';
+import {momentOf} from '../shared/opening.js';
 import {picture, pictureUrl} from '../shared/picture.js';
+import {basePence, choicePence, lineOf, priceText, rulesText, unitPence, variantsOf} from './dish-terms.js';
 
 let dialogs = 0;
 
 /** Returns the line for the basket, or null if the user cancels. Only a dish with options needs the dialog. */
-export const lineFor = (dish, more) => dish.options.length ? dishDialog(dish, more) : lineOf(dish, new Map(), 1);
+export const lineFor = (dish, more) => dish.options.length ? dishDialog(dish, more) : lineOf(dish, [], 1);
 
-/** @param more phone, photo, isSoldOut, and against(option, choice): why the customer's filters rule a choice out */
-export async function dishDialog(dish, {phone, photo, isSoldOut = false, against = () => null} = {}) {
+/**
+ * @param more phone, photo and isSoldOut; service: whose prices are shown; rules: when the dish can be had; rulesOf(choice): the same for
+ *   a part of a meal deal; against(option, choice): why the customer's filters rule a choice out
+ */
+export async function dishDialog(dish, more = {}) {
+  const {phone, photo, isSoldOut = false, service = 'DELIVERY', rules = rulesText(dish, [dish.rules?.availability])} = more;
   const id = `dish-${++dialogs}`;
-  const chosen = new Map(dish.options.map(option => [option.id, new Set()]));
   let line = null;
   const wrong = h('div', {'aria-live': 'assertive'});
   const quantity = h('input', {id: `${id}-quantity`, type: 'number', min: 1, max: 99, value: '1', inputmode: 'numeric', required: true, 'aria-label': 'Quantity'});
   const total = h('strong');
-  const sum = () => (total.textContent = money(unitPence(dish, chosen) * Math.max(1, Number(quantity.value) || 1)));
-  quantity.addEventListener('input', sum);
-  const step = (by, icon, label) => h('button', {type: 'button', class: 'quiet round', 'data-icon': icon, 'aria-label': label, onclick: () => {
+  const picked = () => groups.flatMap(group => group.picked());
+  const update = () => {
+    const variant = picked().find(choice => variantsOf(dish).includes(choice));
+    groups.forEach(group => group.update(variant));
+    total.textContent = money(unitPence(dish, picked(), service) * Math.max(1, Number(quantity.value) || 1));
+    fill(wrong);
+  };
+  const groups = dish.options.map(option => optionGroup(`${id}-${option.id}`, dish, option, update, {...more, service}));
+  quantity.addEventListener('input', update);
+  const step = (by, icon, label) => roundButton(icon, label, () => {
     quantity.stepUp(by);
-    sum();
-  }});
+    update();
+  });
   const dialog = h('dialog', {class: photo ? 'sheet pictured' : 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: submitted(() => {
-    const open = dish.options.find(option => chosen.get(option.id).size < option.min || chosen.get(option.id).size > option.max);
+    const open = groups.find(group => group.picked().length < group.option.min);
     if (open) {
-      wrong.replaceChildren(notice('bad', h('p', {}, `${open.name}: ${rule(open)}.`)));
-      document.getElementById(`${id}-${open.id}`)?.querySelector('input:enabled')?.focus();
+      fill(wrong, notice('bad', h('p', {}, `${open.option.name}: ${rule(open.option)}.`)));
+      open.querySelector('input:enabled')?.focus({preventScroll: true});
+      open.scrollIntoView({block: 'center'});
       return;
     }
-    line = lineOf(dish, chosen, Number(quantity.value));
+    line = lineOf(dish, picked(), Number(quantity.value));
     dialog.close();
   })},
   h('button', {type: 'button', class: 'quiet round shut', 'data-icon': 'close', 'aria-label': 'Cancel', onclick: () => dialog.close()}),
   photo && largePhoto(photo),
-  h('h2', {id}, dish.name), dish.description && h('p', {}, dish.description), h('p', {}, facts(dish.diet, allergensOf(dish), askBy(phone))),
-  aloneHint(dish),
-  dish.options.map(option => optionChoices(`${id}-${option.id}`, dish, option, chosen.get(option.id), sum, against)),
+  h('h2', {id}, dish.name), h('p', {class: 'sheet-price'}, priceText(dish, service)), dish.description && h('p', {}, dish.description),
+  (rules || dish.outsideHours) ? h('p', {class: 'notice small'}, rules, dish.outsideHours && h('strong', {}, ' Not served now, but you can order it for later.')) : null,
+  h('p', {}, dishFacts(dish, askBy(phone))), aloneHint(dish), groups,
   h('div', {class: 'actions'}, wrong,
     !isSoldOut && h('span', {class: 'field amount'}, step(-1, 'minus', 'Remove one'), quantity, step(1, 'plus', 'Add one')),
     h('button', {type: 'submit', class: 'main', disabled: isSoldOut}, isSoldOut ? 'Sold out' : ['Add for ', total]))));
   // A click above the dialog arrives at the dialog itself.
   dialog.addEventListener('click', event => event.target === dialog && event.clientY < dialog.getBoundingClientRect().top && dialog.close());
-  sum();
+  update();
   await answerOf(dialog);
   return line;
 }
+
+const roundButton = (icon, label, onclick) => h('button', {type: 'button', class: 'quiet round', 'data-icon': icon, 'aria-label': label, onclick});
 
 /** The small photo has arrived already, and stands in until the large one has. */
 function largePhoto(photo) {
@@ -56,45 +71,70 @@ function largePhoto(photo) {
   return image;
 }
 
-function optionChoices(id, dish, option, chosen, changed, against) {
-  const isOne = option.max === 1;
-  const boxes = option.choices.map(choice => {
-    const box = h('input', {type: isOne && option.min === 1 ? 'radio' : 'checkbox', name: id, value: choice.id, disabled: Boolean(against(option, choice))});
-    box.addEventListener('change', () => {
-      if (isOne) {
-        chosen.clear();
-        boxes.filter(other => other !== box).forEach(other => (other.checked = false));
-      }
-      if (box.checked) {
-        chosen.add(choice.id);
-      } else {
-        chosen.delete(choice.id);
-      }
-      changed();
-    });
-    return box;
+/** The fieldset of one option. It has option, picked(): the chosen choices, and update(variant). */
+function optionGroup(id, dish, option, changed, {service, against = () => null, rulesOf = () => ''}) {
+  // What leaves nothing to choose, such as the chips of a meal deal, is chosen already.
+  const [only] = option.choices.length === 1 ? option.choices : [];
+  let picked = only && !only.soldOut && !against(option, only) ? Array(option.min).fill(only) : [];
+  const countOf = choice => picked.filter(each => each === choice).length;
+  const set = (choice, count) => {
+    picked = option.choices.flatMap(each => Array(each === choice ? count : option.max === 1 ? 0 : countOf(each)).fill(each));
+    changed();
+  };
+  const rows = option.choices.map(choice => {
+    const why = choice.soldOut ? soldOutText(choice.soldOut) : against(option, choice) && `Excluded by your filters: it ${against(option, choice)}`;
+    const box = h('input', {type: option.max === 1 && option.min === 1 ? 'radio' : 'checkbox', name: id, value: choice.id, onchange: () => set(choice, Number(box.checked))});
+    const price = h('span', {class: 'price'});
+    // Only a dish of a meal deal can be chosen twice.
+    const again = choice.dish && option.max > 1 ? repeater(choice, by => set(choice, countOf(choice) + by)) : null;
+    const row = h('label', {class: 'choice'}, box, h('span', {}, choice.name, ' ', choiceFacts(dish, option, choice),
+      rulesOf(choice) ? h('span', {class: 'facts small'}, rulesOf(choice)) : null, why && h('span', {class: 'facts small ruled-out'}, why)), price);
+    return {elements: [row, again], update: variant => {
+      const isFull = option.max > 1 && picked.length >= option.max;
+      box.checked = countOf(choice) > 0;
+      box.disabled = Boolean(why) || (isFull && !box.checked);
+      setText(price, option.variants ? money(basePence(dish, choice, service)) : extraText(dish, choice, variant));
+      again?.update(countOf(choice), isFull);
+    }};
   });
-  return h('fieldset', {id}, h('legend', {}, option.name, ' ', h('span', {class: 'soft small'}, rule(option))),
-    option.choices.map((choice, index) => h('label', {class: 'choice'}, boxes[index], h('span', {}, choice.name,
-      choice.pricePence > 0 && h('span', {class: 'soft'}, ` + ${money(choice.pricePence)}`), ' ', added(dish, choice),
-      against(option, choice) && h('span', {class: 'facts small ruled-out'}, `Excluded by your filters: it ${against(option, choice)}`)))));
+  const element = h('fieldset', {id}, h('legend', {}, option.name, ' ', h('span', {class: option.min > 0 ? 'tag warn' : 'tag'}, rule(option))), rows.map(row => row.elements));
+  return Object.assign(element, {option, picked: () => picked, update: variant => rows.forEach(row => row.update(variant))});
 }
 
-function rule({min, max}) {
-  if (min === max) {
-    return `choose ${min}`;
+/** How often a chosen dish is in the deal. */
+function repeater(choice, step) {
+  const count = h('strong');
+  const more = roundButton('plus', `One more: ${choice.name}`, () => step(1));
+  const element = h('p', {class: 'amount repeat'}, roundButton('minus', `One fewer: ${choice.name}`, () => step(-1)), count, more);
+  element.update = (times, isFull) => {
+    element.hidden = times === 0;
+    count.textContent = times;
+    more.disabled = isFull;
+  };
+  return element;
+}
+
+/** A variant, and a dish of a meal deal, state everything. Variants that are all alike need not repeat the dish. */
+function choiceFacts(dish, option, choice) {
+  const claims = each => JSON.stringify([each.diet, each.allergens]);
+  if (option.variants && option.choices.every(other => claims(other) === claims(choice))) {
+    return null;
   }
-  return min === 0 ? `up to ${plural(max, 'choice')}` : `choose ${min} to ${max}`;
+  return option.variants || choice.dish ? facts(choice.diet, choice.allergens, askBy()) : added(dish, choice);
 }
 
-const picked = (dish, chosen) =>
-  dish.options.flatMap(option => option.choices.filter(choice => chosen.get(option.id).has(choice.id)));
+/** Until a variant is chosen, an extra shows its lowest price. */
+function extraText(dish, choice, variant) {
+  const prices = (variant || variantsOf(dish).length === 0 ? [variant] : variantsOf(dish)).map(each => choicePence(choice, each));
+  const lowest = Math.min(...prices);
+  return Math.max(...prices) > lowest ? `from +${money(lowest)}` : lowest > 0 ? `+${money(lowest)}` : '';
+}
 
-const unitPence = (dish, chosen) =>
-  picked(dish, chosen).reduce((sum, choice) => sum + choice.pricePence, dish.pricePence);
+export const soldOutText = ({backAt}) => backAt ? `Sold out, back ${momentOf(backAt)}` : 'Sold out';
 
-function lineOf(dish, chosen, quantity) {
-  const choices = picked(dish, chosen);
-  return {itemId: dish.id, name: dish.name, choices: choices.map(choice => choice.id),
-    choiceNames: choices.map(choice => choice.name), unitPence: unitPence(dish, chosen), quantity};
+function rule({min, max, choices}) {
+  if (min > 0) {
+    return min === max ? `choose ${min}` : `choose ${min} to ${max}`;
+  }
+  return max >= choices.length ? 'optional' : `optional, up to ${max}`;
 }

@@ -20,19 +20,48 @@ export function speakToTheKitchen() {
 /** The allergens of a dish on a menu; null if nobody has stated them. */
 export const allergensOf = dish => (dish.allergensStated ?? dish.allergens.length > 0) ? dish.allergens : null;
 
+/** The same on the customers' menu, where a meal deal also needs the allergens of every dish that it may have. */
+export const completeAllergensOf = dish =>
+  dish.options.some(({min, choices}) => min > 0 && choices.some(choice => choice.dish && !choice.allergens)) ? null : allergensOf(dish);
+
 /**
  * @param diet a list, or nothing if it is not stated
  * @param allergens a list, or nothing if they are not all stated
  * @param unstated what to say then
  */
-export function facts(diet, allergens, unstated = 'Allergens: ask the restaurant') {
-  return h('span', {class: 'facts soft small'},
-    factsText(diet, allergens), !allergens && [diet?.length > 0 && ' · ', h('span', {class: 'ask'}, unstated)]);
-}
+export const facts = (diet, allergens, unstated = 'Allergens: ask the restaurant') => warned(factsText(diet, allergens), !allergens && unstated);
+
+const warned = (stated, warning) => h('span', {class: 'facts soft small'}, stated, warning && [stated && ' · ', h('span', {class: 'ask'}, warning)]);
 
 /** Only what is stated. Whoever shows this must warn of what is not. */
-export const factsText = (diet, allergens) =>
+const factsText = (diet, allergens) =>
   [diet?.map(word).join(', '), allergens && (allergens.length ? `Contains ${allergens.join(', ')}` : 'None of the 14 allergens')].filter(Boolean).join(' · ');
+
+/** The facts of a quote's or an order's line. An extra that states nothing does not hide the allergens that are known. */
+export function lineFacts({diet, allergens, knownAllergens: known}, phone) {
+  if (!known) {
+    return facts(diet, allergens, askBy(phone));
+  }
+  const names = known.notStatedFor.join(', ');
+  return warned(factsText(diet, known.contains), isInKitchen ? `Allergens not stated for ${names}` : [`Ask the restaurant about ${names}`, phone && [': ', call(phone)]]);
+}
+
+/** What holds for all variants of a dish on a menu, and what holds for only some. */
+export function dishFactsText(dish) {
+  const some = dish.someVariantsContain ?? [];
+  const isStated = completeAllergensOf(dish) !== null;
+  const variants = dish.options.find(option => option.variants)?.choices ?? [];
+  const diets = DIETS.filter(diet => !suitsDiet(dish.diet, diet) && variants.some(variant => variant.diet?.includes(diet)));
+  return [
+    factsText(dish.diet, dish.allergens.length > 0 || (isStated && some.length === 0) ? dish.allergens : null),
+    some.length > 0 && `Some options contain ${some.join(', ')}`,
+    !isStated && dish.allergens.length + some.length > 0 && 'Other allergens not stated',
+    ...diets.map(diet => `${word(diet)} option`),
+  ].filter(Boolean).join(' · ');
+}
+
+/** The same with a warning of what is not stated. */
+export const dishFacts = (dish, unstated) => warned(dishFactsText(dish), !completeAllergensOf(dish) && unstated);
 
 /** What vegans eat suits vegetarians, too. */
 export const suitsDiet = (stated, diet) => Boolean(stated?.includes(diet) || (diet === 'vegetarian' && stated?.includes('vegan')));
@@ -52,7 +81,7 @@ export function added(dish, choice) {
 /** A warning that what a dish states need not hold with its choices; nothing if there is no doubt. */
 export function aloneHint(dish) {
   const statesAny = dish.diet.length > 0 || allergensOf(dish) !== null;
-  const isOpen = dish.options.some(option => option.choices.some(choice => !choice.diet || !choice.allergens));
+  const isOpen = dish.options.some(option => !option.variants && option.choices.some(choice => !choice.dish && (!choice.diet || !choice.allergens)));
   return statesAny && isOpen && h('p', {class: 'hint'}, 'This allergen and diet information excludes options and extras. The order shows the details for your choices.');
 }
 

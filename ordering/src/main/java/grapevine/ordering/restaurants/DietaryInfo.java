@@ -62,7 +62,7 @@ public final class DietaryInfo {
   }
 
   /** What vegans eat suits vegetarians, too. */
-  private static boolean suits(List<String> stated, String diet) {
+  public static boolean suits(List<String> stated, String diet) {
     return stated != null
         && (stated.contains(diet) || (diet.equals(VEGETARIAN) && stated.contains(VEGAN)));
   }

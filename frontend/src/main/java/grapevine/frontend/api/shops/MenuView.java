@@ -9,7 +9,6 @@ import grapevine.ordering.shops.PhotoPaths;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -42,18 +41,10 @@ record MenuView(
 
   record Term(String value, String label) {}
 
-  record Category(int index, String name, List<Dish> dishes) {}
-
-  record Dish(
-      String id,
-      String name,
-      String description,
-      String price,
-      String stock,
-      String facts,
-      Picture photo,
-      boolean isSoldOut,
-      String action) {}
+  /**
+   * @param served the hours and services to which the heading is limited
+   */
+  record Category(int index, String name, String served, List<DishView> dishes) {}
 
   /** A picture's paths by size. A drawing has only one. */
   record Picture(String small, String medium, String large) {
@@ -119,7 +110,7 @@ record MenuView(
         fee > 0
             ? new Term((isFlat ? "" : "From ") + Money.pounds(fee), "delivery")
             : new Term("Free", isFlat ? "delivery" : "delivery nearby"),
-        new Term(minimum > 0 ? Money.pounds(minimum) : "No", "minimum order"));
+        new Term(minimum > 0 ? (isFlat ? "" : "From ") + Money.pounds(minimum) : "No", "minimum order"));
   }
 
   private static String until(ShopContent content) {
@@ -148,60 +139,25 @@ record MenuView(
 
   private static String unstated(Menu menu) {
     List<Menu.Item> all = menu.categories().stream().flatMap(it -> it.items().stream()).toList();
-    long count = all.stream().filter(item -> !statesAllergens(item)).count();
+    long count = all.stream().filter(item -> !DishView.statesAllergens(item)).count();
     if (count == 0) {
       return null;
     }
     return count == all.size() ? "these dishes" : count + (count == 1 ? " dish" : " dishes");
   }
 
-  private static boolean statesAllergens(Menu.Item item) {
-    return Objects.requireNonNullElse(item.allergensStated(), !item.allergens().isEmpty());
-  }
-
   private static List<Category> categories(ShopContent content) {
     List<Category> categories = new ArrayList<>();
     for (Menu.Category category : content.menu().categories()) {
-      List<Dish> dishes = category.items().stream().map(item -> dish(item, content)).toList();
-      categories.add(new Category(categories.size(), category.name(), dishes));
+      List<DishView> dishes =
+          category.items().stream().map(item -> DishView.of(category, item, content)).toList();
+      String served = stated(DishView.limitText(category.availability()));
+      categories.add(new Category(categories.size(), category.name(), served, dishes));
     }
     return categories;
   }
 
-  private static Dish dish(Menu.Item item, ShopContent content) {
-    boolean isSoldOut = !item.inStock() || Objects.equals(item.portionsLeft(), 0);
-    return new Dish(
-        item.id(),
-        item.name(),
-        stated(item.description()),
-        Money.pounds(item.pricePence()),
-        isSoldOut ? soldOut(item.backAt(), content.nowMillis()) : left(item.portionsLeft()),
-        stated(PageFormats.dotted(PageFormats.words(item.diet()), allergens(item))),
-        Picture.of(content.shop().pictures().get(item.id())),
-        isSoldOut,
-        item.options().isEmpty() ? "Add" : "Choose");
-  }
-
-  private static String soldOut(String backAt, long nowMillis) {
-    return backAt == null ? "Sold out" : "Sold out, back " + PageFormats.moment(backAt, nowMillis);
-  }
-
-  private static String left(Integer portions) {
-    return portions == null
-        ? null
-        : portions + (portions == 1 ? " portion" : " portions") + " left";
-  }
-
-  private static String allergens(Menu.Item item) {
-    if (!statesAllergens(item)) {
-      return "";
-    }
-    return item.allergens().isEmpty()
-        ? "None of the 14 allergens"
-        : "Contains " + String.join(", ", item.allergens());
-  }
-
-  private static String stated(String text) {
+  static String stated(String text) {
     return text == null || text.isEmpty() ? null : text;
   }
 }

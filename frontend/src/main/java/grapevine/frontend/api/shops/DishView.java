@@ -1,0 +1,171 @@
+package grapevine.frontend.api.shops;
+
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.Money;
+import grapevine.ordering.restaurants.Availability;
+import grapevine.ordering.restaurants.DietaryInfo;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.DishRules;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Variants;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * One dish's row in a {@link MenuView}. The scripts dish-terms.js and dish-facts.js build the same
+ * texts in the browser. Missing values are null.
+ *
+ * @param collectionPrice null unless it differs from the price
+ * @param rules the dish's own hours and services, and whether it is for adults only
+ */
+record DishView(
+    String id,
+    String name,
+    String description,
+    String price,
+    String collectionPrice,
+    String rules,
+    String stock,
+    String facts,
+    MenuView.Picture photo,
+    boolean isSoldOut,
+    String action) {
+  private static final List<FulfilmentType> SERVICES =
+      List.of(FulfilmentType.DELIVERY, FulfilmentType.COLLECTION);
+
+  static DishView of(Menu.Category category, Menu.Item item, ShopContent content) {
+    boolean isSoldOut = !item.inStock() || Objects.equals(item.portionsLeft(), 0);
+    DishRules rules = DishRules.orNone(item.rules());
+    List<String> prices =
+        services(new Menu.Entry(category, item, false), content.restaurant().services()).stream()
+            .map(service -> price(item.pricedFor(service)))
+            .distinct()
+            .toList();
+    return new DishView(
+        item.id(),
+        item.name(),
+        MenuView.stated(item.description()),
+        prices.get(0),
+        prices.size() > 1 ? prices.get(1) : null,
+        MenuView.stated(
+            PageFormats.dotted(
+                limitText(rules.availability()), rules.adultsOnly() == null ? "" : "18+ only")),
+        isSoldOut ? soldOut(item.backAt(), content.nowMillis()) : stock(item),
+        MenuView.stated(facts(item)),
+        MenuView.Picture.of(content.shop().pictures().get(item.id())),
+        isSoldOut,
+        item.options().isEmpty() ? "Add" : "Choose");
+  }
+
+  /** The hours and services of a heading or a dish; empty without limits. */
+  static String limitText(Availability limit) {
+    if (limit == null) {
+      return "";
+    }
+    String only = limit.offers(FulfilmentType.DELIVERY) ? "Delivery only" : "Collection only";
+    return PageFormats.dotted(
+        Objects.requireNonNullElse(limit.line(), "").replace('-', '\u2013'),
+        limit.services().isEmpty() ? "" : only);
+  }
+
+  /** False also for a meal deal that may have a dish whose allergens are not stated. */
+  static boolean statesAllergens(Menu.Item item) {
+    return Objects.requireNonNullElse(item.allergensStated(), !item.allergens().isEmpty())
+        && item.options().stream()
+            .filter(option -> option.min() > 0)
+            .flatMap(option -> option.choices().stream())
+            .noneMatch(choice -> choice.dish() != null && choice.allergens() == null);
+  }
+
+  /** Never empty, so that every dish has a price. */
+  private static List<FulfilmentType> services(Menu.Entry dish, List<FulfilmentType> offered) {
+    List<FulfilmentType> services =
+        SERVICES.stream()
+            .filter(service -> offered == null || offered.contains(service))
+            .filter(service -> dish.limits().stream().allMatch(limit -> limit.offers(service)))
+            .toList();
+    return services.isEmpty() ? SERVICES : services;
+  }
+
+  /** The lowest price with the required choices, after "from" if other such choices cost more. */
+  private static String price(Menu.Item item) {
+    long lowest = totals(item, Comparator.naturalOrder()).min().orElseThrow();
+    long highest = totals(item, Comparator.reverseOrder()).max().orElseThrow();
+    return (highest > lowest ? "from " : "") + Money.pounds(lowest);
+  }
+
+  /** The price of each variant with those required choices that come first in this order. */
+  private static LongStream totals(Menu.Item item, Comparator<Long> order) {
+    List<Menu.Choice> variants = left(Variants.of(item.options()));
+    return variants.isEmpty()
+        ? LongStream.of(item.pricePence() + requiredPence(item, null, order))
+        : variants.stream()
+            .mapToLong(it -> item.pricePence() + it.pricePence() + requiredPence(item, it, order));
+  }
+
+  private static long requiredPence(Menu.Item item, Menu.Choice variant, Comparator<Long> order) {
+    long pence = 0;
+    for (Menu.Option option : item.options()) {
+      if (option.min() > 0 && !option.hasVariants()) {
+        List<Long> prices = new ArrayList<>();
+        for (Menu.Choice choice : left(option.choices())) {
+          long price = variant == null ? choice.pricePence() : choice.priceWith(variant.name());
+          // A meal deal can have the same dish several times.
+          prices.addAll(Collections.nCopies(choice.dish() == null ? 1 : option.min(), price));
+        }
+        pence += prices.stream().sorted(order).limit(option.min()).mapToLong(it -> it).sum();
+      }
+    }
+    return pence;
+  }
+
+  /** The choices that are not sold out, or all if none is left. */
+  private static List<Menu.Choice> left(List<Menu.Choice> choices) {
+    List<Menu.Choice> left = choices.stream().filter(it -> it.soldOut() == null).toList();
+    return left.isEmpty() ? choices : left;
+  }
+
+  private static String soldOut(String backAt, long nowMillis) {
+    return backAt == null ? "Sold out" : "Sold out, back " + PageFormats.moment(backAt, nowMillis);
+  }
+
+  private static String stock(Menu.Item item) {
+    if (item.outsideHours() != null) {
+      return "Order for later";
+    }
+    Integer portions = item.portionsLeft();
+    return portions == null
+        ? null
+        : portions + (portions == 1 ? " portion" : " portions") + " left";
+  }
+
+  /** What holds for all variants, and what holds for only some. */
+  private static String facts(Menu.Item item) {
+    List<String> all = item.allergens();
+    List<String> some = item.someVariantsContain();
+    boolean isAnyKnown = !all.isEmpty() || !some.isEmpty();
+    boolean isStated = statesAllergens(item);
+    return PageFormats.dotted(
+        PageFormats.words(item.diet()),
+        all.isEmpty() ? "" : "Contains " + String.join(", ", all),
+        isStated && !isAnyKnown ? "None of the 14 allergens" : "",
+        some.isEmpty() ? "" : "Some options contain " + String.join(", ", some),
+        !isStated && isAnyKnown ? "Other allergens not stated" : "",
+        PageFormats.dotted(
+            dietsOfSome(item)
+                .map(diet -> PageFormats.words(List.of(diet)) + " option")
+                .toArray(String[]::new)));
+  }
+
+  private static Stream<String> dietsOfSome(Menu.Item item) {
+    List<Menu.Choice> variants = Variants.of(item.options());
+    return DishDetails.DIETS.stream()
+        .filter(diet -> !DietaryInfo.suits(item.diet(), diet))
+        .filter(diet -> variants.stream().anyMatch(it -> it.diet() != null && it.diet().contains(diet)));
+  }
+}

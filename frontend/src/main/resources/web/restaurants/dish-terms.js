@@ -1,0 +1,78 @@
+// What a dish costs with its choices, and when it can be had. Pricing.java decides both; this file lets the pages say so before
+// there is a quote. DishView.java writes the same texts for the shop that the server renders.
+
+import {money} from '../shared/format.js';
+import {wordsOf} from '../shared/search-words.js';
+
+const SERVICES = ['DELIVERY', 'COLLECTION'];
+
+/** The variants of a dish; empty if it has none. */
+export const variantsOf = dish => dish.options.find(option => option.variants)?.choices ?? [];
+
+/** The price of the dish, or of this variant of it, without extras. */
+export function basePence(dish, variant, service) {
+  const price = variant?.fullPrice ?? {pricePence: dish.pricePence, collectionPricePence: dish.rules?.collectionPricePence};
+  return service === 'COLLECTION' ? price.collectionPricePence ?? price.pricePence : price.pricePence;
+}
+
+/** What a choice adds to the price of this variant. Case and accents in the variant's name do not matter. */
+export function choicePence({pricePence, pricesByVariant = {}}, variant) {
+  const prices = variant ? Object.entries(pricesByVariant) : [];
+  const folded = name => wordsOf(name).join(' ');
+  return (prices.find(([name]) => name === variant.name) ?? prices.find(([name]) => folded(name) === folded(variant.name)))?.[1] ?? pricePence;
+}
+
+export function unitPence(dish, choices, service) {
+  const variant = choices.find(choice => variantsOf(dish).includes(choice));
+  return choices.filter(choice => choice !== variant).reduce((sum, choice) => sum + choicePence(choice, variant), basePence(dish, variant, service));
+}
+
+/** A line for the basket; see basket.js. */
+export const lineOf = (dish, choices, quantity) => ({
+  itemId: dish.id, name: dish.name, choices: choices.map(choice => choice.id), choiceNames: choices.map(choice => choice.name),
+  unitPence: unitPence(dish, choices, 'DELIVERY'), collectionPence: unitPence(dish, choices, 'COLLECTION'), quantity});
+
+/** The lowest price with the choices that are required, such as "from £8.50" if other such choices cost more. */
+export function priceText(dish, service) {
+  const left = choices => choices.some(choice => !choice.soldOut) ? choices.filter(choice => !choice.soldOut) : choices;
+  const variants = left(variantsOf(dish));
+  const required = dish.options.filter(option => option.min > 0 && !option.variants);
+  const totals = order => (variants.length > 0 ? variants : [null]).map(variant => required.reduce((sum, option) => sum + left(option.choices)
+    // A meal deal can have the same dish several times.
+    .flatMap(choice => Array(choice.dish ? option.min : 1).fill(choicePence(choice, variant)))
+    .sort(order).slice(0, option.min).reduce((a, b) => a + b, 0), basePence(dish, variant, service)));
+  const lowest = Math.min(...totals((a, b) => a - b));
+  return Math.max(...totals((a, b) => b - a)) > lowest ? `from ${money(lowest)}` : money(lowest);
+}
+
+/** The dish with this id and its heading, as {category, dish}; undefined if the menu has none. */
+export function entryOf(menu, itemId) {
+  const category = menu.categories.find(({items}) => items.some(dish => dish.id === itemId));
+  return category && {category, dish: category.items.find(dish => dish.id === itemId)};
+}
+
+/** The limits of the heading and of the dish, each with hours or services. An order must satisfy all of them. */
+export const limitsOf = ({category, dish}) => [category.availability, dish.rules?.availability].filter(Boolean);
+
+/** The services for which a dish can be ordered, delivery first. Never empty, so that every dish has a price. */
+export function servicesOf(entry, restaurant) {
+  const offered = SERVICES.filter(service => [restaurant, ...limitsOf(entry)].every(({services}) => services?.includes(service) ?? true));
+  return offered.length > 0 ? offered : SERVICES;
+}
+
+/** The weekly hours of the basket's dishes, and of the dishes in its meal deals. */
+export function hoursOfLines(menu, lines) {
+  const entries = lines.flatMap(({itemId, choices}) => {
+    const entry = entryOf(menu, itemId);
+    const parts = entry?.dish.options.flatMap(option => option.choices).filter(choice => choice.dish && choices.includes(choice.id)) ?? [];
+    return [entry, ...parts.map(part => entryOf(menu, part.dish.itemId))];
+  });
+  return entries.filter(Boolean).flatMap(limitsOf).filter(limit => limit.hours).map(limit => ({week: limit.hours}));
+}
+
+/** Such as "Mon–Fri 12:00–14:00 · Collection only"; empty without limits. */
+export const limitText = ({line, services} = {}) =>
+  [line?.replaceAll('-', '–'), services && (services.includes('DELIVERY') ? 'Delivery only' : 'Collection only')].filter(Boolean).join(' · ');
+
+/** The limits of a dish, and whether it is for adults only. */
+export const rulesText = (dish, limits) => [...limits.map(limitText), dish.rules?.adultsOnly && '18+ only'].filter(Boolean).join(' · ');

@@ -59,6 +59,9 @@ class CustomerCheckoutTest {
     assertThat(browser.property("#deliver-name", "scrollWidth"))
         .isEqualTo(browser.property("#deliver-name", "clientWidth"));
     assertThat(browser.isShown(".for-dish, #tip")).as("fields that few need").isFalse();
+    browser.awaitText(".how .segments", "Delivery Collection");
+    browser.click(".add-note");
+    assertThat(browser.property(".for-dish:focus", "placeholder")).isEqualTo("For example, no onions");
   }
 
   @Test

@@ -49,7 +49,7 @@ class DishChoicesTest {
     browser.visit(home + "/#/menu/" + Customer.RESTAURANT + "?postcode=DH1+3LE");
     browser.awaitText(".dish", "Sausage");
     browser.click(".dish > button");
-    browser.awaitText("dialog", "This allergen and diet information excludes options and extras");
+    browser.awaitText("dialog", "Options may add allergens or change the diet.");
     assertThat(browser.driver().findElements(By.cssSelector("dialog .choice")))
         .map(WebElement::getText)
         .map(text -> text.replaceAll("\\s+", " "))

@@ -66,11 +66,14 @@ class ShopMenuTest {
           {"category":"Drinks","name":"Milkshake","pricePence":350,"allergens":["milk"],
           "rules":{"availability":{"services":["COLLECTION"]}}}""",
           """
-          {"category":"Deals","name":"Meal for two","pricePence":1800,"allergens":[],"options":[
+          {"category":"Deals","name":"Meal for two","pricePence":1800,"options":[
           {"name":"Curries","min":2,"max":2,"choices":[
           {"name":"Chicken Korma","dish":{"itemId":"<Korma>","variantId":"<Chicken>"}},
           {"name":"Prawn Korma","pricePence":200,"dish":{"itemId":"<Korma>","variantId":"<Prawn>"}}]},
-          {"name":"Side","min":1,"max":1,"choices":[{"name":"Rice","dish":{"itemId":"rice"}}]}]}""");
+          {"name":"Side","min":1,"max":1,"choices":[{"name":"Rice","dish":{"itemId":"rice"}}]}]}""",
+          """
+          {"category":"Deals","name":"Feast","pricePence":3000,"options":[{"name":"Curry","min":1,"max":1,
+          "choices":[{"name":"Chicken Korma","dish":{"itemId":"<Korma>","variantId":"<Chicken>"}}]}]}""");
 
   @TempDir static Path folder;
 
@@ -136,7 +139,8 @@ class ShopMenuTest {
     assertThat(row("Soup"))
         .contains("£5.00", "Some options contain molluscs · Other allergens not stated")
         .doesNotContain("from", "None");
-    assertThat(row("Meal for two")).contains("from £18.00", "Contains nuts");
+    assertThat(row("Meal for two")).contains("from £18.00", "Contains nuts").doesNotContain("not stated");
+    assertThat(row("Feast")).as("it costs more than its parts").contains("not stated");
     assertThat(row("Lager")).contains("18+ only");
     assertThat(row("Milkshake")).contains("Collection only");
     assertThat(row("Thali")).contains("Order for later");
@@ -203,6 +207,7 @@ class ShopMenuTest {
     browser.find("#first-time");
     assertThat(browser.text("#time")).doesNotContain("ASAP");
     look("lunch");
+    assertThat(browser.find("#first-time").getLocation().y).isLessThan(Browser.PHONE.height);
     browser.click("#first-time");
     browser.awaitText("#time option:checked", LUNCH.toString());
     assertThat(browser.count("#time option")).as("one hour of quarters").isEqualTo(4);

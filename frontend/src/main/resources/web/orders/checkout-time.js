@@ -28,7 +28,7 @@ export function orderDays() {
  * @param order postcode(): empty for a collection; lacksPostcode(); isCollected(); mayBeNow(): a promise of whether an order for now would be
  *   taken; dishHours(): a promise of the hours to which the basket's dishes are limited; shown(): called when the times have changed
  * @param changed called with the new choice
- * @return {element, lacksTime(), refresh()}: refresh is called when the service, the postcode or the basket has changed
+ * @return {element, later, lacksTime(), refresh()}: later may offer a time to tap; refresh is called when the service, the postcode or the basket has changed
  */
 export function timeForm(restaurantId, chosen, order, changed, leaving) {
   const today = dateOf(Date.now());
@@ -44,7 +44,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     changed(wanted);
   }, {id: 'time'});
   const why = h('p', {class: 'wrong wide', id: 'no-times', role: 'status', hidden: true});
-  const later = h('p', {class: 'wide'});
+  const later = h('p', {class: 'later'});
   /** The times of a day that suit the service and all dishes; null if they are not known. */
   const timesOn = async date => {
     const [free, opening, dishHours] = await Promise.all([slotsOf(restaurantId, date, order.postcode(), leaving), hours, order.dishHours()]);
@@ -102,7 +102,7 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   time.input.append(h('option', {value: wanted ?? ''}, wanted ? clock(wanted) : '…'));
   refresh();
   hours.then(opening => markClosedDays(day.input, opening));
-  return {element: h('div', {class: 'fields'}, day, time, why, later), lacksTime: () => !time.input.validity.valid, refresh};
+  return {element: h('div', {class: 'fields'}, day, time, why), later, lacksTime: () => !time.input.validity.valid, refresh};
 }
 
 const openingHoursOf = async id => (last?.id === id ? last : await restaurantOf(id).catch(() => ({}))).opening;

@@ -106,12 +106,12 @@ class Checkout {
       h('form', {class: 'checkout', onsubmit: submitted(() => this.place())},
         h('section', {class: 'panel ordered'}, this.lines, this.details.note),
         h('div', {class: 'asked'},
-          h('fieldset', {class: 'panel how'}, h('legend', {class: 'unseen'}, 'Delivery or collection'),
+          h('fieldset', {class: 'panel how'}, h('legend', {class: 'unseen'}, 'Order type'),
             h('div', {class: 'segments'}, service('DELIVERY', 'Delivery'), service('COLLECTION', 'Collection')), this.details.where, this.time.element),
           h('fieldset', {class: 'panel'}, h('legend', {}, 'Your details'), this.details.who, this.email, privacyLink()),
           this.age, this.way),
         h('section', {class: 'panel priced', 'aria-label': 'Price'}, this.extras(), this.price, this.said),
-        h('div', {class: 'pay'}, this.whyNot,
+        h('div', {class: 'pay'}, this.whyNot, this.time.later,
           h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
   }
@@ -251,7 +251,7 @@ class Checkout {
     this.details.sayAtPostcode(at('/postcode'));
     this.voucher.say(at('/voucher'));
     this.whyNot.hidden = issues.length === 0;
-    this.whyNot.classList.toggle('wrong', mistakes.length > 0);
+    this.whyNot.classList.toggle('wrong', !mistakes.every(isPassing));
     this.whyNot.textContent = this.whyNot.hidden ? '' : mistakes.length > 0 ? capital(named(mistakes[0], this.choice.voucher)) : 'Enter your postcode to order.';
   }
 

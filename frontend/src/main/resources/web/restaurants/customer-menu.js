@@ -165,8 +165,9 @@ class ShopPage {
   dialogOf(dish) {
     const rulesOf = entry => entry ? rulesText(entry.dish, limitsOf(entry)) : '';
     const entry = entryOf(this.menu, dish.id);
-    return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish), service: serviceOf({services: servicesOf(entry, this.restaurant)}),
-      rules: rulesOf(entry), rulesOf: choice => rulesOf(choice.dish && entryOf(this.menu, choice.dish.itemId)),
+    const services = servicesOf(entry, this.restaurant);
+    return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish), service: serviceOf({services}),
+      isCollectable: services.includes('COLLECTION'), rules: rulesOf(entry), rulesOf: choice => rulesOf(choice.dish && entryOf(this.menu, choice.dish.itemId)),
       against: (option, choice) => againstChoice(dish, option, choice, needs)?.one};
   }
 

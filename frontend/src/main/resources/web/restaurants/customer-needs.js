@@ -1,7 +1,7 @@
 // Decides which dishes and choices match a customer's filters: {diets, avoided}, two sets. Missing dietary or allergen
 // information never counts as a match.
 
-import {completeAllergensOf, suitsDiet} from '../shared/dish-facts.js';
+import {allergensOf, suitsDiet} from '../shared/dish-facts.js';
 import {isSameFood} from './customer-sizes.js';
 import {variantsOf} from './dish-terms.js';
 
@@ -12,7 +12,7 @@ export function againstDish(dish, needs) {
   const suits = option => choice => !againstChoice(dish, option, choice, needs);
   // A meal deal can have the same dish several times.
   const lacksChoices = option => option.choices.filter(suits(option)).reduce((sum, choice) => sum + (choice.dish ? option.min : 1), 0) < option.min;
-  const whyNot = against(dish.diet, completeAllergensOf(dish), needs);
+  const whyNot = against(dish.diet, allergensOf(dish), needs);
   if (needs.diets.size + needs.avoided.size > 0 && dish.options.some(lacksChoices)) {
     return whyNot ?? BY_CHOICES;
   }

@@ -3,7 +3,7 @@
 // renderers are needed: the server's shows dishes before the scripts have loaded, and this one works with data from any front
 // end. The page cannot fetch the server's HTML instead, because its content security policy forbids parsing markup.
 
-import {completeAllergensOf, dishFactsText} from '../shared/dish-facts.js';
+import {allergensOf, dishFactsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
 import {money, plural, rating, word} from '../shared/format.js';
 import {openingOf} from '../shared/opening.js';
@@ -86,7 +86,7 @@ const tools = menu => h('div', {class: 'menu-tools'},
 
 function warnings(menu, {phone}) {
   const dishes = dishesOf(menu);
-  const unstated = dishes.filter(dish => completeAllergensOf(dish) === null).length;
+  const unstated = dishes.filter(dish => allergensOf(dish) === null).length;
   return [
     menu.demo && h('p', {class: 'menu-warning', 'data-icon': 'info'}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.'),
     unstated > 0 && h('p', {class: 'menu-warning', 'data-icon': 'info', id: 'unstated'},

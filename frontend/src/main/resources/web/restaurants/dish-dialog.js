@@ -13,12 +13,14 @@ let dialogs = 0;
 export const lineFor = (dish, more) => dish.options.length ? dishDialog(dish, more) : lineOf(dish, [], 1);
 
 /**
- * @param more phone, photo and isSoldOut; service: whose prices are shown; rules: when the dish can be had; rulesOf(choice): the same for
- *   a part of a meal deal; against(option, choice): why the customer's filters rule a choice out
+ * @param more phone, photo and isSoldOut; service: whose prices are shown; isCollectable; rules: when the dish can be had; rulesOf(choice): the
+ *   same for a part of a meal deal; against(option, choice): why the customer's filters rule a choice out
  */
 export async function dishDialog(dish, more = {}) {
   const {phone, photo, isSoldOut = false, service = 'DELIVERY', rules = rulesText(dish, [dish.rules?.availability])} = more;
   const id = `dish-${++dialogs}`;
+  const price = priceText(dish, service);
+  const collected = more.isCollectable ? priceText(dish, 'COLLECTION') : price;
   let line = null;
   const wrong = h('div', {'aria-live': 'assertive'});
   const quantity = h('input', {id: `${id}-quantity`, type: 'number', min: 1, max: 99, value: '1', inputmode: 'numeric', required: true, 'aria-label': 'Quantity'});
@@ -49,7 +51,8 @@ export async function dishDialog(dish, more = {}) {
   })},
   h('button', {type: 'button', class: 'quiet round shut', 'data-icon': 'close', 'aria-label': 'Cancel', onclick: () => dialog.close()}),
   photo && largePhoto(photo),
-  h('h2', {id}, dish.name), h('p', {class: 'sheet-price'}, priceText(dish, service)), dish.description && h('p', {}, dish.description),
+  h('h2', {id}, dish.name), h('p', {class: 'sheet-price'}, price, collected !== price && h('span', {class: 'small'}, ` Collection ${collected}`)),
+  dish.description && h('p', {}, dish.description),
   (rules || dish.outsideHours) ? h('p', {class: 'notice small'}, rules, dish.outsideHours && h('strong', {}, ' Not served now, but you can order it for later.')) : null,
   h('p', {}, dishFacts(dish, askBy(phone))), aloneHint(dish), groups,
   h('div', {class: 'actions'}, wrong,

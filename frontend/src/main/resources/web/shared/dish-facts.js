@@ -20,10 +20,6 @@ export function speakToTheKitchen() {
 /** The allergens of a dish on a menu; null if nobody has stated them. */
 export const allergensOf = dish => (dish.allergensStated ?? dish.allergens.length > 0) ? dish.allergens : null;
 
-/** The same on the customers' menu, where a meal deal also needs the allergens of every dish that it may have. */
-export const completeAllergensOf = dish =>
-  dish.options.some(({min, choices}) => min > 0 && choices.some(choice => choice.dish && !choice.allergens)) ? null : allergensOf(dish);
-
 /**
  * @param diet a list, or nothing if it is not stated
  * @param allergens a list, or nothing if they are not all stated
@@ -49,7 +45,7 @@ export function lineFacts({diet, allergens, knownAllergens: known}, phone) {
 /** What holds for all variants of a dish on a menu, and what holds for only some. */
 export function dishFactsText(dish) {
   const some = dish.someVariantsContain ?? [];
-  const isStated = completeAllergensOf(dish) !== null;
+  const isStated = allergensOf(dish) !== null;
   const variants = dish.options.find(option => option.variants)?.choices ?? [];
   const diets = DIETS.filter(diet => !suitsDiet(dish.diet, diet) && variants.some(variant => variant.diet?.includes(diet)));
   return [
@@ -61,7 +57,7 @@ export function dishFactsText(dish) {
 }
 
 /** The same with a warning of what is not stated. */
-export const dishFacts = (dish, unstated) => warned(dishFactsText(dish), !completeAllergensOf(dish) && unstated);
+export const dishFacts = (dish, unstated) => warned(dishFactsText(dish), !allergensOf(dish) && unstated);
 
 /** What vegans eat suits vegetarians, too. */
 export const suitsDiet = (stated, diet) => Boolean(stated?.includes(diet) || (diet === 'vegetarian' && stated?.includes('vegan')));
@@ -82,7 +78,7 @@ export function added(dish, choice) {
 export function aloneHint(dish) {
   const statesAny = dish.diet.length > 0 || allergensOf(dish) !== null;
   const isOpen = dish.options.some(option => !option.variants && option.choices.some(choice => !choice.dish && (!choice.diet || !choice.allergens)));
-  return statesAny && isOpen && h('p', {class: 'hint'}, 'This allergen and diet information excludes options and extras. The order shows the details for your choices.');
+  return statesAny && isOpen && h('p', {class: 'hint'}, 'Options may add allergens or change the diet.');
 }
 
 /** A link that calls the number, or only the text if it has none. */

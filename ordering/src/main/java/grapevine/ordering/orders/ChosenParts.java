@@ -6,7 +6,6 @@ import grapevine.ordering.restaurants.DietaryInfo;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.MealDeals;
 import grapevine.ordering.restaurants.Menu;
-import grapevine.ordering.restaurants.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -85,10 +84,7 @@ final class ChosenParts {
     long[] sellingPence = new long[parts.size()];
     for (int i = 0; i < parts.size(); i++) {
       pence = Money.sum(pence, choices.get(i).pricePence());
-      Menu.Item dish = parts.get(i).item().pricedFor(service);
-      sellingPence[i] =
-          dish.pricePence()
-              + Variants.chosen(dish, parts.get(i).variant()).map(Menu.Choice::pricePence).orElse(0L);
+      sellingPence[i] = parts.get(i).pence(service);
     }
     long[] shares = PriceBreakdownCalculator.splitDeal(pence, sellingPence);
     for (int i = 0; i < parts.size(); i++) {

@@ -1,11 +1,13 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.ordering.FulfilmentType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Reads meal deals: dishes whose choices stand for other dishes of the menu. A deal stores only
@@ -31,6 +33,12 @@ public final class MealDeals {
         return new Menu.SoldOut(now.backAt());
       }
       return Variants.chosen(now, variant).map(Menu.Choice::soldOut).orElse(null);
+    }
+
+    /** What the part costs on its own. */
+    public long pence(FulfilmentType service) {
+      Menu.Item dish = item().pricedFor(service);
+      return dish.pricePence() + Variants.chosen(dish, variant).map(Menu.Choice::pricePence).orElse(0L);
     }
 
     public List<String> diet() {
@@ -109,7 +117,7 @@ public final class MealDeals {
       }
       options.add(option.withChoices(choices));
     }
-    return item.with(options, item.allergens(), item.someVariantsContain()).at(atMillis);
+    return item.with(options, item.allergens(), item.someVariantsContain(), item.allergensStated()).at(atMillis);
   }
 
   private static Menu.Choice like(Part part, Menu.Choice choice, long atMillis) {
@@ -140,6 +148,36 @@ public final class MealDeals {
       }
     }
     sometimes.removeAll(always);
-    return deal.with(deal.options(), List.copyOf(always), List.copyOf(sometimes));
+    return deal.with(
+        deal.options(), List.copyOf(always), List.copyOf(sometimes), statesAllergens(menu, deal));
+  }
+
+  /** Whether the allergens are stated for every dish that the deal may have, and for the rest of it. */
+  private static boolean statesAllergens(Menu menu, Menu.Item deal) {
+    List<Menu.Option> required = deal.options().stream().filter(it -> it.min() > 0).toList();
+    List<Menu.Choice> choices = required.stream().flatMap(it -> it.choices().stream()).toList();
+    if (choices.stream().anyMatch(choice -> choice.dish() != null && choice.allergens() == null)) {
+      return false;
+    }
+    if (Boolean.TRUE.equals(deal.allergensStated())) {
+      return true;
+    }
+    // As in a quote, a deal that costs more than its parts is taken to contain something else too.
+    return isDeal(deal.options())
+        && choices.stream().allMatch(choice -> choice.dish() != null)
+        && Stream.of(FulfilmentType.values())
+            .allMatch(
+                service ->
+                    deal.pricedFor(service).pricePence()
+                        <= required.stream().mapToLong(it -> leastWorth(menu, it, service)).sum());
+  }
+
+  /** The least that the required parts of an option cost on their own, less their surcharges. */
+  private static long leastWorth(Menu menu, Menu.Option option, FulfilmentType service) {
+    return option.min()
+        * option.choices().stream()
+            .mapToLong(it -> partOf(menu, it).orElseThrow().pence(service) - it.pricePence())
+            .min()
+            .orElse(0);
   }
 }

@@ -201,9 +201,9 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     }
 
     /** The meal deal with what it takes from other dishes. */
-    Item with(List<Option> offered, List<String> inAll, List<String> inSome) {
+    Item with(List<Option> offered, List<String> inAll, List<String> inSome, Boolean isStated) {
       return new Item(id, name, pricePence, diet, inAll, inStock, portionsLeft, offered, description,
-          allergensStated, backAt, rules, inSome, outsideHours);
+          isStated, backAt, rules, inSome, outsideHours);
     }
 
     private Item with(

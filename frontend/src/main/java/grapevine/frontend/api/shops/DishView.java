@@ -73,13 +73,8 @@ record DishView(
         limit.services().isEmpty() ? "" : only);
   }
 
-  /** False also for a meal deal that may have a dish whose allergens are not stated. */
   static boolean statesAllergens(Menu.Item item) {
-    return Objects.requireNonNullElse(item.allergensStated(), !item.allergens().isEmpty())
-        && item.options().stream()
-            .filter(option -> option.min() > 0)
-            .flatMap(option -> option.choices().stream())
-            .noneMatch(choice -> choice.dish() != null && choice.allergens() == null);
+    return Objects.requireNonNullElse(item.allergensStated(), !item.allergens().isEmpty());
   }
 
   /** Never empty, so that every dish has a price. */
